@@ -47,7 +47,7 @@ static bool is_lesson(const char *folder)
     return file_type_of(text) != FILE_TYPE_MISSING;
 }
 
-/* `shelf` is SHELVES if the word is a path. */
+/* Sets `shelf` to SHELVES if the target is a path. */
 static char *open_resolve_word(const char *word, enum shelf *shelf)
 {
     struct address address;

@@ -1,4 +1,4 @@
-/* The table of screens. */
+/* Defines the table of the lab's screens. */
 #include "lab/screens.h"
 
 #include "lab/screens/lesson/fix/fix.h"
@@ -6,9 +6,9 @@
 #include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/lesson/steps/work.h"
 
-/* Home is the first.  A component opens the first screen that accepts it, so the inspector, which
- * accepts any, comes after `served`.  Keys that screens offer elsewhere are listed in this order.
- */
+/* Home comes first. Selecting a component opens the first screen that accepts it, so the
+ * inspector, which accepts any, comes after served_screen. Keys that screens offer elsewhere are
+ * listed in this order. */
 const struct screen *const screens[] = {
     &home_screen, &language_screen, &sandbox_screen,
     /* Design briefs, which receive a build command before the world screen does. */

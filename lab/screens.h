@@ -1,4 +1,4 @@
-/* All screens of the lab. */
+/* Declares the table of all the lab's screens. */
 #ifndef LAB_SCREENS_H
 #define LAB_SCREENS_H
 

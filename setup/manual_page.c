@@ -1,5 +1,4 @@
-/* Writes the man page out of the manual's table, while the program is built: manual_page ko|en
- * VERSION */
+/* Generates the man page from the manual's table at build time. Usage: manual_page ko|en VERSION */
 #include <stdio.h>
 #include <string.h>
 
@@ -7,7 +6,7 @@
 
 static enum language language;
 
-/* What the table does not have. */
+/* An item of the FILES or ENVIRONMENT section, which the manual's table does not cover. */
 struct entry {
     const char *name, *en, *ko;
 };
@@ -46,7 +45,8 @@ static const char *either(const char *en, const char *ko)
     return language == LANGUAGE_KO ? ko : en;
 }
 
-/* Text as roff takes it: no line begins with a request, and a dash stays a dash. */
+/* Escapes text for roff, so that no line starts with a control character and dashes are not
+ * typeset as hyphens. */
 static void put(const char *words)
 {
     if (*words == '.' || *words == '\'')

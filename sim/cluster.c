@@ -7,8 +7,8 @@
 
 static const char usage[] = "cluster create A,B,C [replicas=D,E,F]";
 
-/* Appends the Redis servers in a list of names to `stores`. Returns false and sets the error if
- * a name is invalid or there are too many. */
+/* Appends the Redis servers in a list of names to `nodes`. Returns false and sets the error if a
+ * name is invalid or there are too many. */
 static bool parse_cluster_nodes(struct world *world, const char *names, uint16_t word,
                                 uint32_t *stores, unsigned *count, struct error *error)
 {

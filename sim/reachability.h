@@ -22,14 +22,14 @@ enum reachability_end {
 
 struct reachability {
     enum reachability_end end;
-    uint64_t waits_ns; /* time until the client reports the error, or TIME_NEVER if it hangs */
+    uint64_t waits_ns; /* The time until the client reports the error, or TIME_NEVER if it hangs. */
 };
 
 struct reachability world_reach(const struct world *world, uint32_t id);
 
 /* Appends the error as the real client prints it. For example, redis-cli prints "Could not
- * connect to Redis at redis-1:6379: No route to host". Appends nothing for REACHABILITY_ANSWERS
- * and REACHABILITY_SILENT. */
+ * connect to Redis at redis-1:6379: No route to host". Appends nothing for REACHABILITY_OK and
+ * REACHABILITY_NO_RESPONSE. */
 void reachability_append_error(struct text *text, const struct world *world, uint32_t id,
                                enum reachability_end end);
 

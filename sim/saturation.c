@@ -24,7 +24,8 @@
 static const struct row {
     enum kind_id kind; /* KIND_POSTGRES represents all databases. */
     const char *used;
-    const char *setting; /* the limit, unless the `used` metric is a percentage */
+    /* The parameter with the limit, unless the `used` metric is a percentage. */
+    const char *setting;
     const char *waiting, *refused;
     const char *words[LANGUAGES];
 } rows[] = {

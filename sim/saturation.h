@@ -9,15 +9,15 @@
 
 /* The usage of one limited resource of a component. */
 struct resource_usage {
-    const char *const *words; /* the resource's label in each language */
-    /* the parameter that raises the limit, or one of the WALL_* strings below */
+    const char *const *words; /* The resource's label in each language. */
+    /* The parameter that raises the limit, or one of the BOTTLENECK_* strings below. */
     const char *setting;
-    const char *of;       /* the name of a pool's target, or "" */
+    const char *of;       /* The name of a pool's target, or "". */
     uint64_t used, limit; /* The limit is UINT64_MAX if there is none. */
     uint32_t unit;
     bool full;
-    uint64_t waiting; /* number currently waiting for the resource */
-    uint64_t refused; /* total failures caused by the limit */
+    uint64_t waiting; /* The number currently waiting for the resource. */
+    uint64_t refused; /* Total failures caused by the limit. */
 };
 
 #define WALL_ONE_CORE   "one core"

@@ -136,7 +136,7 @@ static void line_add(void *user, const char *line)
     text_printf(paragraph->text, "%s\n", line);
 }
 
-/* Appends `head`, followed by its description starting at column `cells`. */
+/* Appends `prefix`, followed by its description starting at column `indent`. */
 static void entry_add(struct text *text, const char *head, const char *words, int cells)
 {
     int width = canvas_width(head);

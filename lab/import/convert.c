@@ -15,7 +15,7 @@ static const struct import_kind kinds[] = {
 };
 enum { KINDS = sizeof kinds / sizeof kinds[0] };
 
-/* `as` is the word of --as, or NULL.  Returns NULL if there is no kind of that name. */
+/* `format` is the value of --as, or NULL to detect it. Returns NULL if no format has that name. */
 static const struct import_kind *import_kind_of(const struct import *import, const char *as)
 {
     for (size_t i = 0; i < KINDS; i++)

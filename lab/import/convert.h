@@ -4,9 +4,9 @@
 
 #include "lab/import/common/kinds.h"
 
-/* Returns the world's text, which the caller frees, or NULL after printing the errors.  The caller
- * sets the text and the options of `import`, uses it only once, and frees its facts.  `as` names
- * the format, or is NULL to detect it. */
+/* Returns the world's text, which the caller frees, or NULL after printing the errors. The
+ * caller sets the text and the options of `import`, uses it only once, and frees its facts.
+ * `format` names the format, or is NULL to detect it. */
 char *import_text_to_world(struct import *import, const char *as);
 
 #endif

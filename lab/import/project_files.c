@@ -57,7 +57,7 @@ static bool is_for_tests(const char *text)
     return import_has(text, "_ENV: test\n|_ENV=test\n|ENVIRONMENT: test\n|ENVIRONMENT=test\n");
 }
 
-/* Counts the services that run the owner's code. */
+/* Counts the services that run the project's own code. */
 static unsigned apps_count(const char *text)
 {
     unsigned images = 0, builds = 0;
@@ -78,7 +78,8 @@ static unsigned apps_count(const char *text)
     return images > builds ? images : builds;
 }
 
-/* Whether a key of this name is indented less than the keys inside a service. */
+/* Returns true if the text has a key of this name that is indented less than the keys inside a
+ * service. */
 static bool defines_service(const char *text, const char *name, size_t inner_indent)
 {
     for (const char *at = text; (at = strstr(at, name)) != NULL; at++) {
@@ -248,7 +249,8 @@ static bool depends_on_undefined(const char *text, char name[64])
     return false;
 }
 
-/* The base of an overlay is the complete file beside it that defines most of its services. */
+/* Returns the base of an overlay, or NULL. The base is the complete file in the same folder that
+ * defines most of the overlay's services. */
 static const char *base_find(const struct variables *candidates, const struct variable *overlay)
 {
     char missing[64];

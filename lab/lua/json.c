@@ -122,7 +122,7 @@ static int new_instance(lua_State *lua)
     lua_getfield(lua, -1, "encode");
     lua_getupvalue(lua, -1, 1);
     lua_insert(lua, -2);
-    /* This is the SETTINGS upvalue. It is a copy because a script may change the instance's own
+    /* This is SETTINGS_UPVALUE. It is a copy because a script may change the instance's own
      * table. */
     lua_newtable(lua);
     lua_getfield(lua, -4, "encode_sparse_array");

@@ -41,8 +41,8 @@ static void packer_append_tagged(struct packer *packer, unsigned tag, uint64_t v
     packer_append(packer, bytes, width + 1);
 }
 
-/* Writes an array or map header. `wide` is the tag for a 16-bit count, and the next tag is for a
- * 32-bit count. */
+/* Writes an array or map header. `tag16` is the tag for a 16-bit count, and the next tag is for
+ * a 32-bit count. */
 static void packer_append_count(struct packer *packer, unsigned fixed, unsigned wide, size_t count)
 {
     if (count < 16)

@@ -17,7 +17,7 @@ struct matcher {
     int count, depth;
     struct {
         const char *at;
-        ptrdiff_t length; /* A length, or OPEN or POSITION. */
+        ptrdiff_t length; /* A length, or CAPTURE_OPEN or CAPTURE_POSITION. */
     } captures[LUA_MAXCAPTURES];
 };
 
@@ -36,8 +36,8 @@ static bool in_class(int byte, int letter)
     return is == (letter == small);
 }
 
-/* Returns true if the pattern item from `item` to `after` matches the character. The item is a
- * byte, a dot, %x or [set]. */
+/* Returns true if the pattern item from `item` to `item_end` matches the character. The item is
+ * a byte, a dot, %x or [set]. */
 static bool pattern_item_matches(const char *item, const char *after, char character)
 {
     int byte = (uint8_t)character;

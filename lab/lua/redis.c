@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-/* Spending this many steps aborts the script when the server ends it. */
+/* This exceeds every limit, so charging it aborts a script that the server has killed. */
 #define PAST_ANY_LIMIT ((uint64_t)1 << 62)
 
 enum {

@@ -50,7 +50,8 @@ static void timeout_basis_find(const struct review *review, uint32_t caller, boo
         !review_unmatched(review, name) &&
         (is_sql ? !review_fact(review, caller, FACT_OTHER_POOL, NULL) : known != NULL);
     call->unknown = unknown ? *unknown : (struct fact){.basis = BASIS_UNKNOWN};
-    /* A file that was not read cannot change what the code decides by itself. */
+    /* A configuration file that was not read cannot override a timeout that is fixed in the
+     * code. */
     if (call->has_value && (!unknown || (known && known->number)))
         call->unknown.basis = BASIS_READ;
 }

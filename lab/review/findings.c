@@ -2,7 +2,7 @@
 #include "lab/import/folder.h"
 #include "lab/review/search.h"
 
-#define LONG_WAIT_NS  (5 * SECOND_NS) /* The model's users have given up by then. */
+#define LONG_WAIT_NS  (5 * SECOND_NS) /* The simulated users have timed out by then. */
 #define SHORT_WAIT_NS (2 * SECOND_NS)
 
 /* A few requests that were in flight at the wrong moment are not worth a finding. */

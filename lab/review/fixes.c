@@ -233,7 +233,7 @@ void fixes_plan(struct review *review, struct finding_draft *draft)
 
 /* --- outcomes --- */
 
-/* The count that a fix has to reduce. */
+/* Returns the count that a fix has to reduce. */
 static uint64_t harm_count(enum harm harm, const struct review_counts *counts)
 {
     const uint64_t by_harm[] = {

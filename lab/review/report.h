@@ -4,8 +4,8 @@
 
 #include "lab/review/review.h"
 
-/* The text is wrapped to the terminal.  Without `all`, a report has at most three findings and 30
- * lines. */
+/* The text is wrapped to the terminal. Without `shows_all`, a report has at most three findings
+ * and 30 lines. */
 void review_write_text(const struct review *review, FILE *to, bool all);
 void review_write_markdown(const struct review *review, FILE *to, bool all);
 void review_write_json(const struct review *review, FILE *to);

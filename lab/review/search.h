@@ -18,7 +18,7 @@ struct trial {
     uint64_t window_ns;    /* TRIAL_CAPACITY: how long it measures. */
     /* TRIAL_SCRIPT: if set, a worker thread calls this at the end to read more from the world. */
     void (*inspect)(struct trial *trial, struct world *world);
-    uint64_t inspected;     /* What `inspect` has read. */
+    uint64_t inspected;     /* The value that `inspect` has read. */
     struct review_fix *fix; /* The fix that it tries, or NULL. */
     struct review_counts counts;
     uint64_t *lost;     /* Lost acknowledged writes, by the ID of the component that stored them. */
@@ -122,8 +122,8 @@ struct trial_worker {
     struct review_counts before;
 };
 
-/* Queues a run of the review's world with these commands.  `part` is NULL except for TRIAL_FAULT.
- */
+/* Queues a run of the review's world with these commands. `target` is NULL except for
+ * TRIAL_FAULT. */
 struct trial *trial_add(struct review *review, enum trial_type type, const char *commands,
                         const struct spof_part *part);
 /* Queues a run of another world, and copies the script.  The trial counts requests for

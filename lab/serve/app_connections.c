@@ -7,8 +7,7 @@
 #include "lab/serve/serve_state.h"
 
 #define UNANSWERED_BYTES_MAX                                                                       \
-    (16u << 20) /* Maximum size of the unanswered requests on one connection.                      \
-                 */
+    (16u << 20) /* The limit of unanswered request bytes on one connection. */
 /* How long to wait for outstanding responses after the app has closed its sending side. */
 #define HALF_CLOSE_TIMEOUT_NS (1 * SECOND_NS)
 

@@ -14,8 +14,7 @@
 /* Shorter gaps are not reported, because redis-cli connects and disconnects all the time. */
 #define RECONNECT_GAP_NS (10 * SECOND_NS)
 #define NAMED_KEYS_MAX                                                                             \
-    12u /* Maximum number of lost keys listed by name. The rest are only counted.                  \
-         */
+    12u /* Further lost keys are counted but not listed by name. */
 #define CHECKED_KEYS_MAX 1000u
 #define SLOW_SPEED_PERCENT                                                                         \
     90u /* Below this percentage of real time, the simulation is reported as slow. */

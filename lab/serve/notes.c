@@ -9,8 +9,8 @@
 #include "sim/net/external_ports.h"
 #include "sim/redis/store.h"
 
-/* `words` holds the English singular, English plural and Korean templates. {0} is the count and
- * {1} the seconds. */
+/* `templates` holds the English singular, English plural and Korean templates. {0} is the count
+ * and {1} the seconds. */
 static void counted_add(struct text *to, const char *const words[3], uint32_t count,
                         uint64_t seconds, enum language language)
 {

@@ -46,7 +46,7 @@ static void reset_request(struct resp_parser *parser)
     parser->whole = parser->long_one = false;
 }
 
-/* Reserves `more` bytes in `words`. Returns false if the bytes are to be discarded. */
+/* Reserves `extra` bytes in `packed_args`. Returns false if the bytes are to be discarded. */
 static bool reserve_request_bytes(struct resp_parser *parser, uint32_t more)
 {
     if (parser->long_one)
@@ -107,9 +107,9 @@ static enum resp_parser_found error(struct resp_parser *parser, const char *word
 
 /* --- Lines ------------------------------------------------------------------------------------ */
 
-/* Consumes a line through the terminator `last` and `more` further bytes, and returns it without
- * them. The line may have begun in an earlier chunk. Returns a string with `at` NULL if the line
- * is incomplete. */
+/* Consumes a line through `terminator` and `extra` further bytes, and returns it without them.
+ * The line may have begun in an earlier chunk. Returns a string with `at` NULL if the line is
+ * incomplete. */
 static struct string consume_line(struct resp_parser *parser, const char **at, const char *end,
                                   char last, uint32_t more)
 {
@@ -164,8 +164,8 @@ static char decode_inline_escape(const char **at, const char *end)
     return (char)(letter ? meant[letter - letters] : *c);
 }
 
-/* Reads one argument into `word` and removes its quotes. Returns false if a quote is not closed
- * properly. A quote may open in the middle of an argument, and the closing quote ends the
+/* Reads one argument into `argument` and removes its quotes. Returns false if a quote is not
+ * closed properly. A quote may open in the middle of an argument, and the closing quote ends the
  * argument. */
 static bool word_read(const char **at, const char *end, char *word, uint32_t *bytes)
 {

@@ -17,7 +17,7 @@
 
 enum resp_parser_found {
     RESP_PARSER_MORE,    /* The chunk has been consumed and more input is needed. */
-    RESP_PARSER_REQUEST, /* `words` holds one request. */
+    RESP_PARSER_REQUEST, /* `packed_args` holds one request. */
     /* `error` holds the message that Redis sends before it closes the connection. */
     RESP_PARSER_ERROR,
     /* An HTTP request, as a web page would send it. The connection is closed without a response. */
@@ -37,7 +37,7 @@ struct resp_parser {
     uint32_t arguments; /* Number of array elements still to be read. */
     /* Remaining bytes of the current argument, including its CRLF, or 0 between arguments. */
     uint32_t left;
-    bool whole;    /* `words` has been returned to the caller. */
+    bool whole;    /* `packed_args` has been returned to the caller. */
     bool long_one; /* The request exceeds REQUEST_BYTES_MAX, so its bytes are skipped. */
     bool no_memory;
 };

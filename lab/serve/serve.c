@@ -87,7 +87,7 @@ void serve_set_paused(struct serve *serve, bool stands)
     serve->stands = stands;
 }
 
-/* Advances the simulation to the wall-clock time, or as far as it gets within TURN_NS. */
+/* Advances the simulation to the wall-clock time, or as far as it gets within CATCH_UP_MAX_NS. */
 static bool catch_up(struct serve *serve)
 {
     uint64_t begun_ns = serve->options.wall_ns();

@@ -1,4 +1,4 @@
-/* State and functions shared by the files of lab/serve. */
+/* Declares the state and functions that the files of lab/serve share. */
 #ifndef LAB_SERVE_SERVE_STATE_H
 #define LAB_SERVE_SERVE_STATE_H
 
@@ -15,10 +15,10 @@ struct line {
     uint64_t deaf_ns;  /* Wall-clock time at which the connection was found half-open, or 0. */
     uint64_t timer_ns; /* Wall-clock time at which the app's keepalive timer expires. */
     uint32_t segments; /* TCP segments received from the app by the end of the grace period. */
-    uint8_t keepalive; /* An enum peer_keepalive, valid if `looked` is set. */
+    uint8_t keepalive; /* An enum peer_keepalive, valid if `has_keepalive_state` is set. */
     bool counted, looked, probed;
     bool open;  /* The connection is open in the simulation. */
-    bool wrong; /* After the outstanding responses, send split.error and close the connection. */
+    bool wrong; /* After the outstanding responses, send parser.error and close the connection. */
     bool waits; /* There is work to do once all requests have been answered. */
 };
 
@@ -34,7 +34,7 @@ struct told {
     bool slow, full;
     char notes[SERVE_NOTES][SERVE_NOTE_BYTES];
     struct serve_half_open deaf;
-    uint64_t timer_ns; /* When the keepalive timer in `deaf` expires. */
+    uint64_t timer_ns; /* When the keepalive timer in `half_open` expires. */
     char program[48];
 };
 
@@ -54,7 +54,7 @@ struct serve {
     uint64_t now_ns;    /* Simulated time at the end of the last serve_turn. */
     bool stands;
     bool connected;   /* session_connected at the end of the last serve_turn. */
-    uint32_t waiting; /* Number of connections that have `waits` set. */
+    uint32_t waiting; /* Number of connections that have `awaits_drain` set. */
     struct line lines[SOCKETS_MAX + 1];
     struct told told;
     struct serve_half_open deaf;

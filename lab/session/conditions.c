@@ -121,7 +121,7 @@ bool condition_holds(struct session *session, uint32_t variant, const struct con
     return condition_compare(found->number, right.number, condition);
 }
 
-/* Returns true if `now` is worse than `before` with respect to the condition's bound. */
+/* Returns true if `current` is worse than `previous` with respect to the condition's bound. */
 static bool is_worse(const struct condition *condition, int64_t now, int64_t before)
 {
     bool is_lower_bound =

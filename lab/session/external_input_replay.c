@@ -156,7 +156,7 @@ void heard_kept(struct session *session, const char *name)
         input_log_truncate(&before->tape,
                            count_replayed_inputs(session->base_history, &live_app_connected));
         if (!input_log_join(&before->tape, &kept->tape))
-            abort(); /* Out of memory for the small array of stretches. */
+            abort(); /* Out of memory for the small array of segments. */
         input_log_clear(&kept->tape);
         *kept = session->heard[--session->heard_count];
     }

@@ -1,8 +1,8 @@
 /*
- * Forward references in a file.  See forward_references.h.
+ * Resolves forward references in a file. See forward_references.h.
  *
  * Lines move only after a route has failed with an unknown name, so a file without forward
- * references runs in its written order.  The new order stays, so a rewind repeats it.
+ * references runs in its written order. The new order stays, so a rewind repeats it.
  */
 #include "lab/session/forward_references.h"
 

@@ -32,8 +32,8 @@ uint32_t typed_count(struct session *session);
 /* Groups the commands from `first` onward as one keypress. */
 void input_history_join(struct session *session, uint32_t first);
 /* Undoes the last keypress: rewinds to the moment it was pressed and discards everything after
- * that. Appends its commands to `what`. Returns false if nothing was entered since the start or
- * the fork. */
+ * that. Appends its commands to `undone`. Returns false if nothing was entered since the start
+ * or the fork. */
 bool input_history_undo(struct session *session, struct text *what);
 
 /* Gets executed line `i` of the file, counting from 0, or returns false past the end. Sets

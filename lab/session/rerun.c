@@ -103,7 +103,7 @@ static void past_take(struct session *session, struct past *past)
     past->end_ns = session_now(session);
     past->tape.memory = tape->memory;
     if (!input_log_share(&past->tape, tape, inputs))
-        abort(); /* Out of memory for the small array of stretches. */
+        abort(); /* Out of memory for the small array of segments. */
     for (uint32_t i = session->floor_typed; i < session->typed_count; i++)
         past_add(past, &session->typed[i]);
     for (uint32_t i = 0; i < session->action_count; i++)

@@ -91,7 +91,7 @@ static bool warn_key_zero(const struct judged_step *at, struct text *text)
 
 /* --- A lock that is also a key ---------------------------------------------------------------- */
 
-/* Is `step` a Redis command on the key that the lock takes? */
+/* Returns whether `step` is a Redis command on the key that the lock takes. */
 static bool uses_key_of(const struct world *world, const struct route_step *step, const void *with)
 {
     const struct route_step *lock = with;
@@ -221,7 +221,8 @@ static bool mentions(const char *word, const char *name)
     return false;
 }
 
-/* Could the command make something run the route, as `route=`, `call` and `curl` do? */
+/* Returns whether the command could make something run the route, as `route=`, `call` and `curl`
+ * do. */
 static bool may_use(const struct command_packed *line, const char *name)
 {
     for (unsigned i = 1; i < line->count; i++) {

@@ -1,4 +1,4 @@
-/* outage explore: lists the experiments, opens one, or prints its table. */
+/* Implements `outage explore`, which lists the experiments, opens one, or prints its table. */
 #include <unistd.h>
 
 #include "lab/app/explore/arguments.h"

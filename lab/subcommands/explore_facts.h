@@ -1,4 +1,7 @@
-/* The facts with which another program can replay a stepper's orders on real servers, as JSON. */
+/*
+ * Writes, as JSON, the data that another program needs to replay a stepper's execution orders on
+ * real servers.
+ */
 #ifndef LAB_SUBCOMMANDS_EXPLORE_FACTS_H
 #define LAB_SUBCOMMANDS_EXPLORE_FACTS_H
 

@@ -25,8 +25,8 @@ static void write_execution_order_string(struct json *json, const char *name, co
         json_null(json, name);
 }
 
-/* A finished order no longer shows how long a move took or which request it killed, so `again`
- * repeats the move. */
+/* A finished order no longer shows how long a move took or which request it killed, so the move
+ * is repeated in `replay`. */
 static void write_move_effects(struct json *json, struct race_run *again, char letter)
 {
     const uint64_t start_ns = session_now(again->session);

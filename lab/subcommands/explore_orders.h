@@ -1,4 +1,4 @@
-/* What `outage explore --compare` prints for a stepper. */
+/* Prints the output of `outage explore --compare` for a stepper. */
 #ifndef LAB_SUBCOMMANDS_EXPLORE_ORDERS_H
 #define LAB_SUBCOMMANDS_EXPLORE_ORDERS_H
 

@@ -1,4 +1,4 @@
-/* outage help, --help, and the response to an unknown word. */
+/* Implements `outage help` and `--help`, and reports an unknown subcommand. */
 #include "lab/subcommands/subcommands.h"
 
 #include <stdio.h>
@@ -23,7 +23,7 @@ static int help_print(struct text *text, enum language language)
     return batch_flush(STATUS_HELD, language);
 }
 
-/* The page of the subcommand that these words name: `progress export`. */
+/* Returns the manual page of the subcommand that the arguments name, such as `progress export`. */
 static const struct manual_row *find_manual_page(char **argv)
 {
     char words[QUERY_BYTES];

@@ -1,4 +1,7 @@
-/* `outage NAME`: opens a name in the lab, or hands it to the subcommand that prints it. */
+/*
+ * Implements `outage NAME`, which opens the named item in the lab or passes it to the subcommand
+ * that prints it.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 

@@ -29,7 +29,7 @@ int brief_command(int argc, char **argv, enum language language);
 enum look_up_extent {
     LOOK_UP_ALL,
     LOOK_UP_BEST,   /* The first results of each kind, which fit below an error. */
-    LOOK_UP_LESSONS /* Only the lessons that are about the words, to follow a help page. */
+    LOOK_UP_LESSONS /* Only the lessons that are about the query, to follow a help page. */
 };
 /* Appends search results, and returns false if there are none. */
 bool look_up(const char *words, enum look_up_extent extent, struct text *to,
@@ -49,7 +49,7 @@ int lab_serve_command(int argc, char **argv, enum language language);
  * experiments. */
 int explore_command(int argc, char **argv, enum language language, bool language_told);
 
-/* The on-call mode: without a name it lists the incidents. */
+/* Runs the on-call mode. Without a name, lists the incidents. */
 int on_call_command(int argc, char **argv, enum language language);
 
 #endif

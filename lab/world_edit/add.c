@@ -238,7 +238,8 @@ static bool is_first_broker(const struct world *world, uint32_t id)
            !*setting_text(world, id, "join");
 }
 
-/* Returns the primary of the chosen component if that fits, or else of the newest one that does. */
+/* Returns the primary of the chosen component if that matches, or else of the newest one that
+ * does. */
 static uint32_t backend_of(const struct world *world, uint32_t chosen,
                            bool (*fits)(const struct world *world, uint32_t id))
 {

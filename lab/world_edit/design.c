@@ -340,7 +340,8 @@ static unsigned add_or_replace_edit(struct edit edits[DESIGN_EDITS], unsigned co
 
 unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[DESIGN_EDITS])
 {
-    static const char given[] = /* load, speeds and settings with their own menu */
+    /* The load, the speeds and the settings that have their own menu. */
+    static const char given[] =
         "service,external,query_time,work,calls_optional,rate,connections,send,room,update,"
         "keepalive,disk,disk-speed";
     const struct edit *usual;

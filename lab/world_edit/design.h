@@ -11,7 +11,7 @@
 
 /* Returns the sandbox's addition with the plan and the label that it has in a design. */
 struct addition design_addition(const struct world *world, enum addition_id what, uint32_t chosen);
-/* `on` is the host for everything that is added.  With NULL, each component gets a new host. */
+/* `host` receives everything that is added. With NULL, each component gets a new host. */
 void design_add(struct plan *plan, const struct world *world, const char *design,
                 enum addition_id what, const char *chosen, const char *on);
 /* Adapts a sandbox plan to a design: a new host gets 1 GiB unless it hosts a copy of a

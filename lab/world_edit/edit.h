@@ -24,7 +24,7 @@ unsigned history_edits(const struct world *world, uint32_t id,
 uint32_t edit_owner(const struct world *world, uint32_t id);
 /* Whether the setting has an effect in this system: `appendfsync` has none without AOF. */
 bool edit_has_effect(const struct world *world, uint32_t id, const char *key);
-/* Whether the client's connections stand for users, as in a chat. */
+/* Whether each of the client's connections represents a user, as in a chat. */
 bool client_is_crowd(const struct world *world, uint32_t id);
 /* Appends the current value as a user would type it. */
 void edit_add_value(struct text *to, const struct world *world, uint32_t id, const char *key);

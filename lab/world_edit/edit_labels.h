@@ -14,7 +14,7 @@ const char *edit_get_description(const struct world *world, uint32_t id, const c
  * false, which can happen only for a value that the user typed. */
 bool edit_add_value_label(struct text *to, const struct world *world, uint32_t id, const char *key,
                           const char *value, enum language language);
-/* Whether the real program spells the value so differently that it is shown beside its label. */
+/* Whether the raw value differs so much from its label that the menu shows both. */
 bool edit_should_show_raw_value(const char *key, const char *value);
 
 #endif

@@ -131,8 +131,8 @@ static bool retries(const struct world *world, uint32_t id)
     return is_caller(world, id) && parameter_by_name(world, id, "retry") != 0;
 }
 
-/* Returns the best caller that `fits`: the chosen component, or else a direct caller of it, an
- * indirect caller, or any other. */
+/* Returns the best caller that `matches`: the chosen component, or else a direct caller of it,
+ * an indirect caller, or any other. */
 static uint32_t caller_of(struct plan *plan, uint32_t chosen,
                           bool (*fits)(const struct world *world, uint32_t id))
 {
@@ -173,8 +173,8 @@ static uint32_t server_of(struct plan *plan, uint32_t chosen)
     return server;
 }
 
-/* Applies a setting to the component and to its peers behind the same balancer. `more` must
- * begin with a space. */
+/* Applies a setting to the component and to its peers behind the same balancer. `extra_settings`
+ * must begin with a space. */
 static void plan_setting_for_peers(struct plan *plan, uint32_t component, const char *key,
                                    const char *value, const char *more)
 {

@@ -36,7 +36,8 @@ struct plan {
     struct plan_change changes[PLAN_CHANGES];
     uint32_t change_count;
     bool changes_hosts; /* It may add, remove or resize a host, and so change the cost. */
-    bool is_design;     /* The brief defines the app, so Spring's defaults do not apply. */
+    /* The design's requirements define the app, so Spring's defaults do not apply. */
+    bool is_design;
 };
 
 void plan_begin(struct plan *plan, const struct world *world);
@@ -56,7 +57,7 @@ void plan_clear_lines(struct plan *plan);
 void plan_line(struct plan *plan, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void plan_set(struct plan *plan, const char *name, const char *key, const char *value);
 void plan_choose(struct plan *plan, const char *name);
-/* Reserves an unused name: `like` itself or `like` with the next number (web, web-2; app-1,
+/* Reserves an unused name: `base_name` itself or with the next number (web, web-2; app-1,
  * app-2). */
 const char *plan_new_name(struct plan *plan, const char *like);
 

@@ -10,7 +10,7 @@ struct broken {
     char machine[NAME_BYTES]; /* The machine of that disk. */
 };
 
-/* Fills in `broken`. If several disks are faulty, the disk of `chosen` (a component or a
+/* Fills in `faults`. If several disks are faulty, the disk of `chosen` (a component or a
  * machine) takes precedence. */
 void broken_find(struct broken *broken, const struct world *world, const char *chosen);
 

@@ -57,7 +57,7 @@ static const char *line_subject(const struct script_line *line)
                                          : "";
 }
 
-/* Writes the setting's value, and returns whether the plan gives it. */
+/* Writes the setting's value, and returns whether the plan sets it. */
 static bool planned_value(const struct planned *planned, const char *key, struct text *value)
 {
     uint32_t id = component_find(planned->world, planned->name);

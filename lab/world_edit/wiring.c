@@ -117,8 +117,8 @@ const char *plan_component_with(struct plan *plan, const char *kind, const char 
     return plan_new_component(plan, kind, like, on, all);
 }
 
-/* Appends the settings that commands have given the component, except for the keys listed in
- * `except`. */
+/* Appends the settings that commands have given the component, except for those in
+ * `excluded_keys`. */
 static void written_add(struct text *text, const struct world *world, uint32_t id,
                         const char *except)
 {

@@ -34,8 +34,8 @@ const char *plan_new_component(struct plan *plan, const char *kind, const char *
 const char *plan_component_with(struct plan *plan, const char *kind, const char *like,
                                 const char *on, const char *key, const char *list,
                                 const char *settings);
-/* Adds a copy of a component on a copy of its machine, omitting the settings listed in `except`.
- * `more` must begin with a space. */
+/* Adds a copy of a component on a copy of its machine, omitting the settings listed in
+ * `excluded_keys`. `extra_settings` must begin with a space. */
 const char *plan_component_copy(struct plan *plan, uint32_t id, const char *except,
                                 const char *more);
 /* Replaces a Redis that turns into a cache with an empty one.  Otherwise a later crash would report

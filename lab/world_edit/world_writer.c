@@ -28,7 +28,8 @@ struct entry {
 struct world_writer {
     struct entry *entries;
     uint32_t count, limit;
-    FILE *out, *late; /* `late` collects the settings that must wait until all components exist. */
+    /* `deferred` collects the settings that must wait until all components exist. */
+    FILE *out, *late;
 };
 
 static bool command_verb_is(const struct command *command, const char *verbs_list)
@@ -231,7 +232,7 @@ static void line_write(FILE *out, const struct command *command)
 static void entry_write(struct world_writer *writer, struct entry *entry);
 
 /* Writes the listed components first. Returns false if one of them depends on the entry being
- * written. A route's step never calls a client, so with `of_route` such a name is only a
+ * written. A route's step never calls a client, so with `is_route_step` such a name is only a
  * variable. */
 static bool list_write(struct world_writer *writer, const char *list, bool of_route)
 {

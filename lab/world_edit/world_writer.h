@@ -12,8 +12,8 @@
 bool command_builds(const struct command *command);
 
 /* Returns the world text, without a title, for the file's lines and the commands typed for a
- * variant. If `own` is false, only the file and the shared run in it are included. The caller
- * frees the result. */
+ * variant. If `include_typed` is false, only the file and the shared run in it are included. The
+ * caller frees the result. */
 char *world_writer_write(struct session *session, uint32_t variant, bool own);
 
 /* Returns the world text for a script plus further lines. They need not be executable in

@@ -8,14 +8,14 @@
 #include "sim/engine/world.h"
 
 struct backend_view {
-    uint32_t balancer, server; /* component IDs */
-    bool up;                   /* the health as the balancer sees it */
+    uint32_t balancer, server; /* Component IDs. */
+    bool up;                   /* The health as the balancer sees it. */
     bool silent;               /* The last health check timed out. */
-    uint32_t against;          /* consecutive checks that contradict `up` */
-    uint32_t connecting;       /* requests that are waiting for a connection */
-    uint64_t connects_ns;      /* how long the oldest of them has waited */
-    uint64_t checks_ns;        /* age of the check in progress, or 0 if there is none */
-    uint64_t changed_ns;       /* when it was last marked up or down */
+    uint32_t against;          /* Consecutive checks whose result contradicts `up`. */
+    uint32_t connecting;       /* Requests that are waiting for a connection. */
+    uint64_t connects_ns;      /* How long the oldest of those requests has waited. */
+    uint64_t checks_ns;        /* The age of the check in progress, or 0 if there is none. */
+    uint64_t changed_ns;       /* When the backend was last marked up or down. */
 };
 
 /* Returns how many rows were filled. */

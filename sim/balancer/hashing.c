@@ -13,7 +13,7 @@
 #include "sim/balancer/balancer_state.h"
 #include "sim/kubernetes/fleet.h"
 
-#define HASH_TRIES       20u   /* After so many misses, nginx falls back to round robin. */
+#define HASH_TRIES       20u   /* After this many misses, nginx falls back to round robin. */
 #define HAPROXY_POINTS   16u   /* per unit of weight: BE_WEIGHT_SCALE */
 #define HAPROXY_ID_RANGE 4096u /* SRV_EWGHT_RANGE */
 #define NGINX_POINTS     160u  /* per unit of weight */
@@ -213,7 +213,7 @@ static bool ring_walk(const struct world *world, uint32_t id, uint32_t *position
     return false;
 }
 
-/* HAProxy takes the nearest point on either side.  A redispatch goes on clockwise from there. */
+/* HAProxy picks the nearest point on either side. A redispatch continues clockwise from there. */
 static uint32_t pick_nearest(const struct world *world, uint32_t id, uint32_t hash, uint32_t avoid)
 {
     const struct balancer *b = balancer_of(world, id);
@@ -230,7 +230,7 @@ static uint32_t pick_nearest(const struct world *world, uint32_t id, uint32_t ha
                                                     : avoid;
 }
 
-/* nginx takes the next point clockwise whose backend can have the request. */
+/* nginx picks the next point clockwise whose backend can accept the request. */
 static uint32_t pick_clockwise(const struct world *world, uint32_t id, const struct front *front,
                                uint32_t hash)
 {

@@ -1,4 +1,6 @@
-/* Looks up where a balancer would send a client now.  Nothing in the world changes. */
+/*
+ * Finds the backend to which a hashing policy would send a client now, without changing any state.
+ */
 #ifndef SIM_BALANCER_HASHING_H
 #define SIM_BALANCER_HASHING_H
 

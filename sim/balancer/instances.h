@@ -1,4 +1,4 @@
-/* Functions shared by instances.c and backends.c. */
+/* Lets a balancer follow the instances of a scaled server. Shared by instances.c and backends.c. */
 #ifndef SIM_BALANCER_INSTANCES_H
 #define SIM_BALANCER_INSTANCES_H
 

@@ -107,7 +107,7 @@ void limits_reset(struct world *world, uint32_t id)
 
 /* --- limit_req and limit_conn ----------------------------------------------------------------- */
 
-/* If `after` is NULL, the log line omits the excess. */
+/* If `excess_suffix` is NULL, the log line omits the excess. */
 static void limit_log(struct world *world, uint32_t id, const struct front *f, const char *what,
                       uint64_t excess, const char *after)
 {

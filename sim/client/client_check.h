@@ -8,7 +8,7 @@ bool client_op_supports_via(uint64_t op); /* Returns whether the operation can u
 bool client_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
 /* Returns whether this is a client that has no target yet and still has the default operation. */
 bool client_is_undecided(const struct world *world, uint32_t id);
-/* Neither `to` nor `via` is set. */
+/* Returns true if neither `to` nor `via` is set. */
 bool client_has_no_target(const struct world *world, uint32_t id);
 
 #endif

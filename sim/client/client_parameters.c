@@ -1,4 +1,4 @@
-/* The parameters of the kind `client`. */
+/* Defines the parameters of the `client` component. */
 #include "sim/client/client.h"
 
 #include "sim/resilience/mitigation_parameters.h"

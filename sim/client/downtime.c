@@ -19,7 +19,7 @@ static uint64_t request_outage_ns(const struct world *world)
     uint64_t gap_ns = end_ns - gaps->start_ns;
     bool is_failing = gaps->failed >= OUTAGE_MIN_FAILURES && gap_ns >= DOWNTIME_MIN_FAILING_NS &&
                       gap_ns > gaps->latency_ns;
-    /* Before the first result, a slow system cannot be told from a stalled one. */
+    /* Before the first result, a slow system cannot be distinguished from a stalled one. */
     bool has_result = gaps->latency_ns != 0 || gaps->failed != 0;
     bool is_stalled = has_result && gap_ns >= DOWNTIME_MIN_STALL_NS &&
                       gap_ns > STALL_LATENCY_FACTOR * gaps->latency_ns;

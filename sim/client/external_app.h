@@ -17,14 +17,15 @@ enum external_app_input_kind {
     EXTERNAL_APP_SERVES, /* Component `to` is exposed on `port`. `number` is unused. */
     EXTERNAL_APP_DATE,   /* date_ms is the date at which the run began, in ms since 1970. */
     EXTERNAL_APP_OPENS,  /* Opens a connection to `to`. */
-    /* Sends the command packed in `words` (sim/net/redis_string.h), of size wire_bytes. */
+    /* Sends the command in `packed_args` (sim/net/redis_string.h), of size wire_bytes. */
     EXTERNAL_APP_SENDS,
     EXTERNAL_APP_READS,         /* The app resumes reading replies. */
     EXTERNAL_APP_STOPS_READING, /* The app stops reading because its buffers are full. */
     /* The app closed after its last reply. In a replay with later replies, the close waits for
      * them. */
     EXTERNAL_APP_CLOSES,
-    /* Like EXTERNAL_APP_PIPES, but each reply is a separate write(). Older shared runs use it. */
+    /* Like EXTERNAL_APP_PIPELINE, but each reply is a separate write(). Older shared runs use
+     * it. */
     EXTERNAL_APP_WRITES,
     EXTERNAL_APP_LEAVES, /* Closes immediately, even if replies are outstanding. */
     EXTERNAL_APP_PROBES, /* The app's kernel sent a keepalive probe. */
@@ -40,7 +41,7 @@ struct external_app_input {
     uint32_t to; /* component ID */
     uint32_t port;
     uint32_t wire_bytes; /* size of the request as the app sent it */
-    uint32_t bytes;      /* size of `words` */
+    uint32_t bytes;      /* size of `packed_args` */
     const char *words;
     uint64_t date_ms;
 };
@@ -97,7 +98,7 @@ uint32_t external_app_find(const struct world *world);
 #define EXTERNAL_APP_COMMAND_BYTES 48u
 #define EXTERNAL_APP_ANSWER_BYTES  24u
 struct external_app_logged_command {
-    uint64_t asked_ns, answered_ns;         /* answered_ns is 0 until the reply arrives. */
+    uint64_t asked_ns, answered_ns;         /* replied_ns is 0 until the reply arrives. */
     uint32_t blocks;                        /* 1 if the command may block, like BLPOP */
     char words[EXTERNAL_APP_COMMAND_BYTES]; /* the command, truncated and without passwords */
     char answer[EXTERNAL_APP_ANSWER_BYTES]; /* "OK", "(nil)", "connection reset" */
@@ -134,9 +135,9 @@ struct external_app_key {
 };
 struct external_app_key_counts {
     uint32_t all, at_risk, lost;
-    uint32_t rewritten;      /* a subset of `lost` and `back` */
+    uint32_t rewritten;      /* a subset of `lost` and `resurrected` */
     uint32_t writes_lost;    /* One key may account for several. */
-    uint32_t back, undelete; /* deleted keys, which `all`, `at_risk` and `lost` exclude */
+    uint32_t back, undelete; /* deleted keys, which `total`, `at_risk` and `lost` exclude */
 };
 /* Counts the app's keys and returns up to max_keys of them, in this order: lost, resurrected, at
  * risk, safe, and deletions at risk. Within each group, the newest comes first. */
@@ -150,7 +151,7 @@ struct external_app_key_counts external_app_keys_since(const struct world *world
                                                        uint32_t max_keys);
 
 /* Lists the writes that were acknowledged before before_ns, newest first, and returns their
- * number. Only store, key, write and acked_ns are filled in. */
+ * number. Only redis, key, write and acked_ns are filled in. */
 uint32_t external_app_writes(const struct world *world, uint32_t guest, uint64_t before_ns,
                              struct external_app_key *keys, uint32_t max_keys);
 

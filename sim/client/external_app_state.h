@@ -20,13 +20,14 @@ struct external_app_connection_state {
     uint64_t asked, answered; /* requests that expect a reply, and replies received */
     /* struct message, waiting for socket space or for the rest of a pipeline */
     struct vector unsent;
-    uint32_t writes; /* EXTERNAL_APP_PIPES or EXTERNAL_APP_WRITES while a write() is incomplete */
+    /* EXTERNAL_APP_PIPELINE or EXTERNAL_APP_LEGACY_PIPELINE while a write() is incomplete */
+    uint32_t writes;
     uint32_t mute;   /* enum external_app_mute */
     uint32_t closes; /* 1 if it closes after the last reply */
     uint32_t greetings; /* number of leading requests that only set up the connection */
     /* unanswered blocking commands, such as BLPOP, and the requests behind them */
     uint32_t patient;
-    /* low 32 bits of the guest's said_count after this connection's last request */
+    /* low 32 bits of the guest's log_count after this connection's last request */
     uint32_t said_count;
     uint32_t subscribed; /* 1 if it has sent any kind of SUBSCRIBE */
     uint32_t listens;    /* 1 while it is subscribed to a channel or runs MONITOR */
@@ -53,7 +54,7 @@ struct external_app_note {
     uint64_t place;  /* index among its connection's requests */
     uint32_t line;   /* the connection's number */
     uint32_t blocks; /* as in struct external_app_logged_command */
-    uint32_t bytes;  /* size of `words` */
+    uint32_t bytes;  /* size of `packed_args` */
     char words[EXTERNAL_APP_NOTE_BYTES];
     char answer[EXTERNAL_APP_ANSWER_BYTES];
 };
@@ -66,9 +67,10 @@ struct external_app {
     uint64_t connections; /* open connections */
     uint64_t commands, acked, refused, timed_out, in_flight;
     uint64_t broken;     /* connections that were refused, reset or abandoned */
-    uint64_t patient;    /* the sum of `patient` over all connections; a subset of in_flight */
+    uint64_t patient;    /* the sum over all connections; a subset of in_flight */
     uint64_t waits_ns;   /* start of the current wait for a non-blocking request's reply, or 0 */
-    uint64_t said_count; /* total commands logged, which gives the next index in the ring `said` */
+    /* total commands logged, which gives the next index in the ring buffer `log` */
+    uint64_t said_count;
     uint32_t last_to;    /* target of the most recent connection */
     uint32_t sent_password;
     uint32_t write_count; /* total over all runs in `writes` */
@@ -108,7 +110,7 @@ struct external_app_request {
     struct string packed; /* the command and all its arguments */
     /* the command name and, for CLIENT, the first arguments */
     struct string words[EXTERNAL_APP_REQUEST_WORDS];
-    uint32_t count; /* total words for CLIENT; otherwise 1, or 0 if the request is empty */
+    uint32_t count; /* total arguments for CLIENT; otherwise 1, or 0 if the request is empty */
     enum external_app_verb verb; /* XREAD with BLOCK counts as VERB_BLOCKS. */
 };
 
@@ -119,25 +121,26 @@ void external_app_write_add(struct world *world, struct external_app *guest, uin
 /* --- external_app_log.c ----------------------------------------------------------------------- */
 void external_app_log_request(struct world *world, uint32_t id, uint32_t number,
                               const struct external_app_request *request);
-/* answer.at is NULL if the message carried no RESP bytes. */
+/* reply.at is NULL if the message carried no RESP bytes. */
 void external_app_log_reply(struct world *world, uint32_t id, uint32_t number,
                             struct string answer);
 /* Marks the last request as one that gets no reply. */
 void external_app_log_no_reply(struct world *world, uint32_t id);
 /* Updates the log after a connection has been renumbered. */
 void external_app_log_renumber(struct world *world, uint32_t id, uint32_t from, uint32_t to);
-/* Records the end of a connection. Its unanswered requests show `words` in place of a reply. */
+/* Records the end of a connection. Its unanswered requests show `reason` in place of a reply. */
 void external_app_log_connection_end(struct world *world, uint32_t id, uint32_t number,
                                      const char *words);
 
 /* --- external_app_connections.c --------------------------------------------------------------- */
 void external_app_request_read(struct external_app_request *request,
                                const struct external_app_input *input);
-/* Call this before the request is counted in `asked`. */
+/* Call this before the request is counted in `requests_sent`. */
 void external_app_track_request(struct external_app_connection_state *line,
                                 const struct external_app_request *request);
-/* Call this before the reply is counted in `answered`. Returns true for an expected error, which
- * a real Redis of this version also returns while a client library probes the server's features. */
+/* Call this before the reply is counted in `replies_received`. Returns true for an expected
+ * error, which a real Redis of this version also returns while a client library probes the
+ * server's features. */
 bool external_app_track_reply(struct external_app *guest,
                               struct external_app_connection_state *line, struct string reply);
 void external_app_send_keepalive(struct world *world, uint32_t id,

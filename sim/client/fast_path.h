@@ -17,7 +17,7 @@ struct asking {
     uint8_t writes;
     uint8_t direct; /* 1 if the fast path may be used */
     uint32_t key_offset;
-    uint32_t is_disposable; /* Its writes bypass the ledger, so `writes` is 0. */
+    uint32_t is_disposable; /* Its writes bypass the ledger, so `is_write` is 0. */
 };
 
 void client_cache_request_settings(struct world *world, uint32_t id);
@@ -25,7 +25,7 @@ void fast_path_settle(struct world *world, uint32_t id); /* equivalent to pool_s
 /* Equivalent to pool_socket for SOCKET_READABLE. Returns true if no pending work remains. */
 bool fast_path_readable(struct world *world, uint32_t id, uint32_t socket);
 
-/* Defined in pool.c: handles a message that arrived on the connection with index `place`. */
+/* Defined in pool.c: handles a message that arrived on the connection with this index. */
 struct message;
 void pool_handle_message(struct world *world, uint32_t id, uint32_t place,
                          const struct message *message);

@@ -108,7 +108,8 @@ void request_identify(struct world *world, uint32_t id, struct request *request)
             request->route = route_mix_draw(&c->workload.mix, &c->workload.routes);
         return;
     }
-    /* The other protocols count keys from 0, and a read of unique keys asks for a written one. */
+    /* The other protocols number keys from 0. With unique keys, a read picks the number of an
+     * earlier write. */
     if (key != 0)
         request->key = key - 1;
     else if (parameter_get(world, id, CLIENT_KEYS) == CLIENT_KEYS_OLDEST)

@@ -16,7 +16,7 @@ struct workload {
 
 /* Reads `route=` and `skew=` when the process starts and after each change. */
 void workload_configure(struct world *world, uint32_t id);
-/* Sets the key, id and route of a new request whose type, person and write are already set. */
+/* Sets the key, ID and route of a new request whose type, user and write are already set. */
 void request_identify(struct world *world, uint32_t id, struct request *request);
 /* Records the end of an attempt if the request is being traced. `refusal` is 0 after a success. */
 void request_trace_attempt(const struct world *world, const struct request *request,

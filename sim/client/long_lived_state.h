@@ -18,7 +18,7 @@ struct followed {
 struct crowd {
     ref members; /* struct member[limit] */
     uint32_t limit;
-    uint32_t begun; /* Members 1 to `begun` have started to connect. */
+    uint32_t begun; /* Members 1 to `started_count` have started to connect. */
     struct row_list connecting;
     uint32_t trying, gave_up; /* member_set_state() counts these. */
     uint64_t connected_max, disconnects;

@@ -43,7 +43,7 @@ void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns,
 void outage_seconds_sync_client(struct world *world, uint32_t client);
 uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *dark);
 /* For a running counter: outage_seconds_ns of all clients, plus the part of a continuing outage
- * that has not been judged yet. */
+ * that has not been evaluated yet. */
 uint64_t outage_seconds_live_ns(const struct world *world);
 /* Returns whether the client is in an outage now: it has had no success for a second although
  * requests have ended, or none of its connections is open. */

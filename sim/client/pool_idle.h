@@ -1,4 +1,7 @@
-/* maxIdleTime and evictInBackground for a client's HTTP connections.  See sim/outbound/idle.h. */
+/*
+ * Implements maxIdleTime and evictInBackground for a client's HTTP connections. See
+ * sim/outbound/idle.h.
+ */
 #ifndef SIM_CLIENT_POOL_IDLE_H
 #define SIM_CLIENT_POOL_IDLE_H
 

@@ -1,9 +1,10 @@
 /*
  * Assigns the connections of op=ws clients to chat rooms.
  *
- * Each connection has a number, called its seat, and every `room` consecutive seats share a room. A
- * client with join= (a guest) continues the numbering of the client that it names (the host). This
- * lets a phone with its own machine and link share a room with the host's connections.
+ * Each connection has a member ID (a "seat" in the function names), and every `room` consecutive
+ * IDs share a room. A client with join= (a guest) continues the numbering of the client that it
+ * names (the host). This lets a phone with its own machine and link share a room with the host's
+ * connections.
  */
 #include "sim/client/crowd.h"
 
@@ -34,8 +35,8 @@ static bool is_guest(const struct world *world, uint32_t id, uint32_t host)
            seat_host(world, id) == host;
 }
 
-/* Counts the seats of the host and of its guests that come before `guest`. If `guest` is 0,
- * counts all of them. */
+/* Counts the connections of the host and of its guests that come before `guest`. If `guest` is
+ * 0, counts all of them. */
 static uint32_t seats_before(const struct world *world, uint32_t host, uint32_t guest)
 {
     uint32_t seats = seats_of(world, host);
@@ -62,8 +63,8 @@ struct ws_room seat_room(const struct world *world, uint32_t host, uint32_t seat
     return (struct ws_room){first, all - first + 1 < size ? all - first + 1 : size};
 }
 
-/* Returns the client that owns a seat, or 0, and converts *seat to that client's own connection
- * number. */
+/* Returns the client that owns a member ID, or 0, and converts *member_id to that client's own
+ * connection number. */
 static uint32_t seat_owner(const struct world *world, uint32_t host, uint32_t *seat)
 {
     uint32_t id = host;
@@ -79,7 +80,7 @@ static uint32_t seat_owner(const struct world *world, uint32_t host, uint32_t *s
     return id;
 }
 
-/* Returns NULL if the seat is unoccupied. */
+/* Returns NULL if no connection has this member ID. */
 static const struct member *seat_member(const struct world *world, uint32_t host, uint32_t seat,
                                         uint32_t *owner)
 {

@@ -72,8 +72,8 @@ static uint64_t shape_step_ns(uint64_t all_ns, uint64_t steps)
     return all_ns / steps > MS_NS ? all_ns / steps : MS_NS;
 }
 
-/* Returns the factor after passed_ns, and sets *holds_ns to how long it applies. Each step uses
- * the factor at its midpoint. */
+/* Returns the factor after elapsed_ns, and sets *valid_for_ns to how long it applies. Each step
+ * uses the factor at its midpoint. */
 static uint64_t spike_factor(const struct traffic_shape *shape, uint64_t passed_ns,
                              uint64_t *holds_ns)
 {

@@ -27,7 +27,7 @@ struct day {
 };
 
 /* Returns the parameter that a spike multiplies: the request rate, the message rate, or the
- * number of connections if the client has neither rate. Sets *usual to its value without a
+ * number of connections if the client has neither rate. Sets *base_value to its value without a
  * spike, which during a daily cycle is the peak value. */
 unsigned traffic_shape_spiked(const struct world *world, uint32_t id, uint64_t *usual);
 
@@ -41,7 +41,7 @@ void traffic_shape_rush(struct world *world, uint32_t id, uint32_t count, uint64
  * of that parameter. */
 void traffic_shape_add_users(struct world *world, uint32_t id, uint32_t count);
 
-/* Call this after a command has set the client parameters that are marked in `given`. */
+/* Call this after a command has set the client parameters that are marked in `is_set`. */
 void traffic_shape_was_set(struct world *world, uint32_t id, const bool *given);
 void traffic_shape_event(struct world *world, const struct event *event);
 

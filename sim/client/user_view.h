@@ -16,13 +16,13 @@ struct phone_snapshot {
     uint64_t moves;        /* moves that the taxi has made so far */
     uint64_t first;        /* the move in the first response; earlier moves do not count */
     uint64_t shows;        /* the move that the phone shows now */
-    uint64_t shown;        /* Bit i is set if the phone showed move `shows` - i. */
+    uint64_t shown;        /* Bit i is set if the phone showed move `current_move` - i. */
     uint64_t late_ns;      /* delay of the last move shown, or 0 if only the first has been shown */
     uint64_t behind_ns;    /* age of the oldest move not yet received, or 0 if there is none */
     uint64_t asks_in_ns;   /* time until the next poll, or 0 if none is scheduled */
     bool polls, told;      /* polling or push; if neither, long polling */
     bool answered;         /* It has received at least one response. */
-    bool connected, waits; /* `waits` is set while it connects or awaits a poll's response. */
+    bool connected, waits; /* `is_waiting` is set while it connects or awaits a poll's response. */
 };
 
 enum seat_has { SEAT_NOTHING, SEAT_WAITS, SEAT_GOT };
@@ -33,7 +33,7 @@ struct chat_room_snapshot {
     uint32_t servers[USER_VIEW_SEATS]; /* each member's current server, or 0 */
     uint32_t clients[USER_VIEW_SEATS]; /* The client component that each belongs to. */
     uint64_t said_ns;             /* when the tracked message was sent, or 0 if none has been */
-    uint32_t sender;              /* the sender's seat, counted from 0 */
+    uint32_t sender;              /* the sender's index in the room, counted from 0 */
     uint8_t has[USER_VIEW_SEATS]; /* enum seat_has */
 };
 

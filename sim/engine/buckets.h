@@ -18,8 +18,7 @@ const char *bucket_bound(unsigned bucket);
 /* Returns the same bound in nanoseconds, or UINT64_MAX for +Inf. */
 uint64_t bucket_bound_ns(unsigned bucket);
 
-/* Returns whether the metric is a `struct histogram` at the row's offset in the component's
- * state. */
+/* Returns whether the metric is a `struct histogram` at its `offset` in the component's state. */
 bool metric_is_histogram(const struct metric *row);
 /* Reads the cumulative count of each bucket. The first bucket is counts[0]. */
 void buckets_read(const struct world *world, uint32_t id, unsigned metric,

@@ -1,4 +1,7 @@
-/* Control characters in a user's text must not reach a terminal, which would obey them. */
+/*
+ * Detects and masks control characters in user-supplied text, because a terminal would interpret
+ * them.
+ */
 #ifndef SIM_ENGINE_CONTROLS_H
 #define SIM_ENGINE_CONTROLS_H
 

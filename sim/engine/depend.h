@@ -1,9 +1,9 @@
 /*
  * Describes which other components a component depends on, according to its current settings.
  *
- * A component has requirements (`need`), numbered from 0. Any one of the components listed for a
- * requirement satisfies it. All requirements must be satisfied except the optional ones, without
- * which the component still responds.
+ * A component has requirements, numbered from 0. Any one of the components listed for a requirement
+ * satisfies it. All requirements must be satisfied except the optional ones, without which the
+ * component still responds.
  */
 #ifndef SIM_ENGINE_DEPEND_H
 #define SIM_ENGINE_DEPEND_H

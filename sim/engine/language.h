@@ -1,8 +1,8 @@
 /*
- * The two languages of everything that a user reads.
+ * Defines the two languages of all user-facing text.
  *
- * Code uses tr(), and tables use struct words.  Both keep English and Korean side by side, because
- * one process can show both languages (the key L, `outage check`).
+ * Code uses tr(), and tables use struct localized_text. Both keep English and Korean side by side,
+ * because one process can show both languages (the key L, `outage check`).
  */
 #ifndef SIM_ENGINE_LANGUAGE_H
 #define SIM_ENGINE_LANGUAGE_H

@@ -1,4 +1,4 @@
-/* The smaller or the larger of two unsigned numbers. */
+/* Minimum and maximum functions for unsigned integers. */
 #ifndef SIM_ENGINE_MINMAX_H
 #define SIM_ENGINE_MINMAX_H
 

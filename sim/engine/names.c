@@ -1,4 +1,4 @@
-/* The names that routes use.  They are searched only while a route is defined. */
+/* Interns the names that routes use. The table is searched only while a route is being defined. */
 #include "sim/engine/names.h"
 
 static const struct {

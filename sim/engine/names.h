@@ -1,6 +1,7 @@
 /*
- * The names that routes use (outcomes, variables, Redis keys, lists of targets), numbered across
- * the world.  A number fits in a message, so a failure keeps its name from one process to the next.
+ * Interns the names that routes use (outcomes, variables, Redis keys, lists of targets) as
+ * world-wide IDs. An ID fits in a message, so a failure keeps its name from one process to the
+ * next.
  */
 #ifndef SIM_ENGINE_NAMES_H
 #define SIM_ENGINE_NAMES_H

@@ -1,5 +1,7 @@
-/* The number of a parameter in the trace.  It enters the digest, so it never changes, even though a
- * new parameter moves the restart rows at the end of its kind's table. */
+/*
+ * Gives each parameter a stable number for the trace. The number is part of the digest, so it must
+ * not change, even though a new parameter shifts the restart rows at the end of its kind's table.
+ */
 #ifndef SIM_ENGINE_PARAMETER_NUMBER_H
 #define SIM_ENGINE_PARAMETER_NUMBER_H
 

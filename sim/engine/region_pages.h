@@ -46,7 +46,7 @@ struct page_request {
         is_required; /* The caller cannot go on without the pages, so a failure ends the program. */
 };
 
-/* It lies directly before a paged region, so that a copy of the region leaves it alone. */
+/* Stored directly before a paged region, so that copying the region does not overwrite it. */
 struct region_pages {
     _Alignas(16) struct page_table tables[REGION_SPANS];
     /* Makes the requested pages contiguous, and may free those after them. Pages that were already

@@ -4,7 +4,7 @@
 
 #include "sim/engine/world.h"
 
-/* In the order in which a request needs them, so a later one is further downstream. */
+/* Ordered as a request needs them, so a later type is further downstream. */
 enum resource_type {
     RESOURCE_PORTS,
     RESOURCE_LINK,

@@ -5,7 +5,7 @@
 #include "sim/engine/restart_job.h"
 
 enum { WHEN_NO, WHEN_ALWAYS, WHEN_ON_FAILURE, WHEN_UNLESS_STOPPED };
-enum { MANUAL_STOP = 1, MANUAL_RESTART };              /* values of restart.by_hand */
+enum { MANUAL_STOP = 1, MANUAL_RESTART };              /* values of restart.manual_action */
 enum { DUE_RESTART, DUE_STOP_TIMEOUT, DUE_NODE_LOST }; /* u32[2] of RESTART_EVENT */
 enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
 

@@ -1,4 +1,4 @@
-/* Looks up what a verb does. */
+/* Looks up a command verb, its flags and its effect. */
 #include "sim/engine/verb.h"
 
 #include <string.h>

@@ -6,7 +6,7 @@
 
 /* Records of one partition that are sent together. */
 struct batch {
-    uint32_t before, after; /* links in its lane's list */
+    uint32_t before, after; /* links in its partition queue's list */
     uint32_t place;
     uint32_t to; /* the broker that it is in flight to, or 0 while it waits to be sent */
     struct row_list records; /* linked through `next` */
@@ -21,7 +21,7 @@ struct batch {
 
 /* The producer's queue for one partition. */
 struct lane {
-    uint32_t before, after; /* links in the list of lanes that have something to send */
+    uint32_t before, after; /* links in the list of queues that have something to send */
     uint32_t listed;
     uint32_t sent;            /* batches in flight */
     struct row_list waiting;  /* Records that are in no batch yet. */
@@ -30,7 +30,7 @@ struct lane {
     uint32_t acked;           /* the sequence number after the last acknowledged record */
     /* the sequence number after the last expired batch that may have been written, or 0 */
     uint32_t unresolved;
-    uint64_t since_ns; /* start of the linger time for `waiting` */
+    uint64_t since_ns; /* start of the linger time for the unbatched records */
     uint32_t waiting_bytes, unused;
 };
 

@@ -7,8 +7,8 @@
  * are stored in files that are not synced before the response (replica.c). The model follows Kafka
  * 4.0, as cited by the queue.kafka.* rows of tests/truth/queue.tsv.
  *
- * A `place` is a partition index: 0 is __consumer_offsets, and the topic's partitions follow. A
- * channel is an inbound connection, and a peer is another broker.
+ * Partition index 0 is __consumer_offsets, and the topic's partitions follow. A channel is an
+ * inbound connection, and a peer is another broker.
  */
 #ifndef SIM_KAFKA_BROKER_H
 #define SIM_KAFKA_BROKER_H
@@ -81,7 +81,7 @@ struct replica {
     struct vector followers; /* indexed by node - 1 */
     struct vector waits;
     uint32_t waits_first;
-    /* `asked` is the ISR requested from the controller, until it is confirmed. */
+    /* The current ISR, and the ISR requested from the controller until it is confirmed. */
     uint32_t isr, asked;
     uint32_t version;
     uint64_t asked_ns;
@@ -118,9 +118,9 @@ struct kafka_broker_channel {
     uint32_t unused;
     /* The fetched partitions that may have something to return. The others have nothing. */
     struct partition_set news;
-    /* The partitions that a follower fetches. A partition is `resting` while the follower is in
-     * sync and fully caught up on it. A fetch would only refresh its timestamps, so they are
-     * copied from fetch_ns when it leaves that set. */
+    /* The partitions that a follower fetches. A partition is idle while the follower is in sync
+     * and fully caught up on it. A fetch would only refresh its timestamps, so they are copied
+     * from fetch_ns when it leaves that set. */
     struct partition_set moving, resting;
     struct vector unsent; /* struct message: responses that wait for room in the send buffer */
 };
@@ -141,7 +141,7 @@ struct kafka_broker_peer {
     uint64_t heard_ns; /* its last Raft response; the leader needs recent ones from a majority */
     uint64_t beat_ns;  /* its last broker heartbeat */
     uint64_t fetch_ns; /* earliest time for the next fetch */
-    uint32_t counted;  /* 1 if `follows` and `untold` are up to date */
+    uint32_t counted;  /* 1 if the next two members are up to date */
     uint32_t follows;  /* number of partitions that it leads and this broker follows */
     struct partition_set untold; /* those of them that the next fetch may have to list */
 };
@@ -163,8 +163,7 @@ struct kafka_broker_group {
     uint32_t unused;
     uint32_t state; /* enum group_state */
     uint32_t generation;
-    /* `fresh` marks an empty group's first rebalance, which is extended while new members arrive
-     * (`came`). */
+    /* An empty group's first rebalance is extended for as long as new members arrive. */
     uint32_t fresh, came;
     uint64_t until_ns; /* Members that have not joined by then are removed. */
     uint64_t began_ns;
@@ -292,7 +291,7 @@ void kafka_broker_notify_fetchers(struct world *world, struct kafka_broker *b, u
  * outbound fetches then re-examine it. */
 void kafka_broker_invalidate_fetches(struct world *world, struct kafka_broker *b, uint32_t place);
 void kafka_broker_halt(struct world *world, uint32_t id); /* Exits after a disk write has failed. */
-/* Logs `words`, with {0} replaced by the name of the component `about`. */
+/* Logs `format`, with {0} replaced by the name of the component `subject`. */
 void kafka_broker_log(struct world *world, uint32_t id, const char *words, uint32_t about);
 
 /* --- broker_cluster.c: cluster membership ----------------------------------------------------- */

@@ -15,9 +15,9 @@
     (1u << 20) /* max.partition.fetch.bytes, replica.fetch.max.bytes */
 #define FETCH_RESPONSE_MAX_BYTES (2u << 20)
 
-/* Returns whether the consumer has read records that this log has lost since.  The Java consumer
+/* Returns whether the consumer has read records that this log has lost since. The Java consumer
  * asks for the end of its epoch in a separate request after a leader change (KIP-320); here the
- * answer comes with the fetch. */
+ * fetch response carries it. */
 static inline bool consumer_diverges(const struct world *world, const struct replica *r,
                                      const struct kafka_fetch_position *position)
 {

@@ -27,10 +27,11 @@ struct fetcher_part {
 };
 
 struct fetcher {
-    struct vector parts;   /* struct fetcher_part, indexed by place - first */
+    struct vector parts;   /* struct fetcher_part, indexed by partition - first */
     struct vector sources; /* one entry per broker that has led one of the partitions */
     uint32_t first;
-    uint32_t answers; /* the view's `answers` when the partitions were last grouped by leader */
+    /* the view's count of metadata responses when the partitions were last grouped by leader */
+    uint32_t answers;
     /* partitions without a position or a leader, or in flight to a former leader */
     struct partition_set unsure;
 };

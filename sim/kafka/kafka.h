@@ -1,9 +1,9 @@
 /*
  * The messages of the Kafka protocol, between clients and brokers and among brokers.
  *
- * A message identifies a partition by its `place`, an index in which 0 is __consumer_offsets and
- * the topic's partitions follow. Records are stored once in a shared table (shared.h), and messages
- * carry their IDs.
+ * A message identifies a partition by an index in which 0 is __consumer_offsets and the topic's
+ * partitions follow. Records are stored once in a shared table (shared.h), and messages carry their
+ * IDs.
  */
 #ifndef SIM_KAFKA_KAFKA_H
 #define SIM_KAFKA_KAFKA_H
@@ -20,7 +20,7 @@ enum kafka_type {
     KAFKA_FETCHED,      /* payload: struct kafka_part, each followed by its record IDs */
     KAFKA_LIST_OFFSETS, /* first: 1 for the end of the log, 0 for its start */
     KAFKA_OFFSET,
-    /* place: the group; offset: session timeout in ns; first: max.poll.interval in ms; epoch:
+    /* index: the group; offset: session timeout in ns; first: max.poll.interval in ms; epoch:
      * the partition count that the member knows */
     KAFKA_JOIN,
     KAFKA_JOINED, /* flags: KAFKA_LEADS if the member is the group leader */
@@ -28,7 +28,7 @@ enum kafka_type {
     KAFKA_HEARTBEAT_RESPONSE,
     KAFKA_LEAVE,
     KAFKA_LEFT,
-    KAFKA_FETCH_COMMITTED, /* place: the group; first, count: a range of partitions */
+    KAFKA_FETCH_COMMITTED, /* index: the group; first, count: a range of partitions */
     /* payload: a struct kafka_position for each, with KAFKA_NO_OFFSET if none is committed */
     KAFKA_POSITIONS,
     KAFKA_COMMIT, /* payload: struct kafka_position */

@@ -37,8 +37,8 @@ struct partition_reader {
     bool known;        /* The group has a committed offset here. */
     uint64_t lag;      /* records after the committed offset */
     uint64_t since_ns; /* timestamp of the oldest of them */
-    /* While the consumer is away: the time at which its session expires and its partitions are
-     * reassigned. */
+    /* While the consumer is unavailable: the time at which its session expires and its
+     * partitions are reassigned. */
     uint64_t until_ns;
 };
 struct partition_reader partition_reader(const struct world *world, uint32_t broker, uint32_t group,

@@ -72,7 +72,7 @@ static void lane_list(struct world *world, struct producer *p, uint32_t place, b
         row_list_take_out(links, &p->busy, place + 1);
 }
 
-/* Moves a record to the lane of its partition.  Returns false if it has failed instead. */
+/* Moves a record to the queue of its partition. Returns false if it has failed instead. */
 static bool lane_append(const struct sender *s, uint32_t row)
 {
     struct world *world = s->world;
@@ -224,7 +224,7 @@ static bool batch_send(const struct sender *s, uint32_t row)
         return false;
     }
     if (batch->first == 0 || !sequences_assign(world, p, lane, batch))
-        return false; /* The region is full, so the world stops. */
+        return false; /* The region is full, so the simulation stops. */
     produce.bytes += batch->bytes;
     produce.flags = (uint16_t)(s->acks | (batch->tries != 0 ? KAFKA_RETRY : 0));
     produce.kafka.place = batch->place;

@@ -17,7 +17,7 @@ struct producer {
     struct kafka_view view;
     struct rows records, batches;
     struct vector lanes;     /* struct lane, for each partition. */
-    struct row_list busy;    /* The lanes that have something to send. */
+    struct row_list busy;    /* The partition queues that have something to send. */
     struct row_list unknown; /* Records that wait for the topic's metadata. */
     struct row_list by_age;  /* All records, with the oldest first. */
     uint32_t buffered, buffered_bytes;
@@ -34,11 +34,11 @@ struct producer_record {
     uint32_t tag;
     uint32_t write, value_bytes;
     uint32_t keyed; /* Other records may have the same key, so their order matters. */
-    ref post;       /* A chat message, which the owner holds until the record ends. */
+    ref post;       /* The owner keeps this reference until the record completes. */
     uint64_t key, since_ns;
 };
 
-/* Records that have ended together.  The owner takes each of them with producer_pop. */
+/* Records that have completed together. The owner takes each of them with producer_pop. */
 struct producer_result {
     struct row_list records;
     uint32_t error;  /* enum producer_error, or 0 if the broker acknowledged them. */

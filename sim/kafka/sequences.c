@@ -16,7 +16,8 @@ static bool lane_has_numbered_batch(const struct world *world, const struct prod
     return lane->batches.first != 0 && batch_at(world, p, lane->batches.first)->numbered != 0;
 }
 
-/* Restarts the lane's sequence at 0. Batches in flight get new numbers on their next attempt. */
+/* Restarts the partition's sequence at 0. Batches in flight get new numbers on their next
+ * attempt. */
 static void restart_lane_sequence(const struct world *world, const struct producer *p,
                                   struct lane *lane)
 {

@@ -68,9 +68,9 @@ struct log_place *log_place_at(const struct world *world, uint32_t version, uint
  * for the given numbers of nodes and partitions. */
 uint32_t kafka_metadata_new(struct world *world, uint32_t like, uint32_t term, uint32_t nodes,
                             uint32_t places);
-/* Only for the newest, before it is published. */
+/* Discards a version. It must be the newest and not yet published. */
 void kafka_metadata_drop(struct world *world, uint32_t version);
-/* Returns whether `one` is newer than `other`. */
+/* Returns whether `version` is newer than `other`. */
 bool kafka_metadata_is_newer(const struct world *world, uint32_t one, uint32_t other);
 
 /* Returns the number of the named consumer group in the cluster `cluster`, creating the group if

@@ -1,4 +1,4 @@
-/* The parameters and metrics of an autoscaler. */
+/* Defines the parameters and metrics of the `hpa` and `asg` components. */
 #include "sim/kubernetes/autoscaler.h"
 
 #define HOUR_NS (3600 * SECOND_NS)

@@ -34,7 +34,7 @@ struct pod {
     uint8_t termed; /* It has received SIGTERM. */
     uint64_t made_ns;
     uint64_t ready_ns; /* when it became ready, or TIME_NEVER */
-    uint64_t due_ns;   /* PENDING: start time; TERMINATING: SIGTERM time; ENDED: removal time */
+    uint64_t due_ns;   /* PENDING: start time; TERMINATING: SIGTERM time; TERMINATED: removal time */
     uint64_t unlist_ns, kill_ns;
     /* The autoscaler's last sample of the pod's counters, and the rates over the window before
      * it. */
@@ -109,8 +109,8 @@ struct fleet *fleet_need(struct world *world, uint32_t server);
 
 void fleet_set_group(struct world *world, struct fleet *fleet, bool is_group);
 
-/* Iterates over the registered instances behind a name in a balancer's list. Start with *at = 0.
- * Returns 0 at the end. */
+/* Iterates over the registered instances behind a name in a balancer's list. Start with *cursor
+ * = 0. Returns 0 at the end. */
 uint32_t fleet_next_listed(const struct world *world, uint32_t named, uint32_t *at);
 
 struct fleet_counts fleet_count(const struct world *world, const struct fleet *fleet);
@@ -118,7 +118,7 @@ uint64_t fleet_machine_ns(const struct world *world, const struct fleet *fleet);
 
 /* Copies a configured value of the first server into both versions. */
 void fleet_take_setting(struct world *world, struct fleet *fleet, unsigned parameter);
-/* Saves the version `now` as `before`, and gives `now` a new version number. */
+/* Saves the current version as the previous one, and gives the current one a new number. */
 bool fleet_new_version(struct world *world, struct fleet *fleet);
 /* Copies a block of server or machine parameter values, including the strings. */
 void fleet_copy_values(struct world *world, const struct kind *kind, ref to, ref from);
@@ -169,7 +169,7 @@ void fleet_scale(struct world *world, struct fleet *fleet, uint32_t replicas);
  * nothing for other components. */
 void fleet_was_added(struct world *world, uint32_t id);
 void fleet_was_set(struct world *world, uint32_t id, const bool *given);
-/* Creates and terminates pods until the desired number runs the version `now`. */
+/* Creates and terminates pods until the desired number runs the current version. */
 void fleet_reconcile(struct world *world, struct fleet *fleet);
 void fleet_due(struct world *world, const struct event *event);
 

@@ -16,7 +16,7 @@
 
 #define LINGER_NS           (2 * SECOND_NS) /* time for its last responses to leave the machine */
 #define GRACE_PERIOD_MIN_NS (2 * SECOND_NS) /* the kubelet's minimumGracePeriodInSeconds */
-/* kept of the first server's name, so that "-123-node" fits in 31 bytes */
+/* The bytes kept from the first server's name, so that "-123-node" fits in 31 bytes. */
 #define STEM_BYTES 20
 
 bool pod_is_listening(const struct world *world, const struct pod *pod)

@@ -128,7 +128,7 @@ void fleet_reconcile(struct world *world, struct fleet *fleet)
         if (removed && pod_counts(pod))
             pod_end(world, fleet, pod, false);
     }
-    notify_fleet_balancers(world, fleet); /* before a name is reused */
+    notify_fleet_balancers(world, fleet); /* This must happen before a name is reused. */
     while (!removed && !world->region.full && rollout_step(world, fleet))
         ;
     if (!removed && !world->region.full)

@@ -45,14 +45,14 @@ struct anomaly {
 };
 
 /* Adds `amount` (usually 1) to the counters of the world, the route, its line, the process, the
- * table and the store, and keeps the pair if it is among the first of its kind. For stale reads,
- * it keeps the oldest ones, one for each pair. */
+ * table and the Redis instance, and keeps the pair if it is among the first of its kind. For
+ * stale reads, it keeps the oldest ones, one for each pair. */
 void anomaly_report(struct world *world, const struct anomaly *anomaly, uint64_t amount);
 /* Withdraws one report because its write was lost. */
 void anomaly_retract(struct world *world, const struct anomaly *anomaly);
 
-/* `component` is a route, process, table or store, or 0 for the whole world.  For a client,
- * ANOMALY_DUPLICATED counts its requests that had any effect more than once. */
+/* `component` is a route, process, table or Redis instance, or 0 for the whole world. For a
+ * client, ANOMALY_DUPLICATED counts its requests that had any effect more than once. */
 uint64_t anomaly_count(const struct world *world, uint32_t component, enum anomaly_kind kind);
 uint64_t anomaly_max_age_ns(const struct world *world, uint32_t component);
 uint64_t anomaly_line_count(const struct world *world, uint32_t route, unsigned line,

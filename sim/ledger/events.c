@@ -6,7 +6,7 @@
 #define SLOTS_MIN 64u
 
 struct event_write {
-    uint32_t key;   /* The index + 1 in the table's keys, or 0 if the write is no event. */
+    uint32_t key;   /* The index + 1 in the table's keys, or 0 if the write is not an event. */
     uint16_t table; /* The index in `tables`. */
     uint8_t kept, unread;
 };

@@ -1,6 +1,6 @@
 /*
- * Events: the messages TABLE:KEY that routes publish, and how many of them brokers have kept.
- * sim/sql/table_events.c compares them with the table's rows.
+ * Tracks the events (messages of the form TABLE:KEY) that routes publish, and how many of them
+ * brokers have kept. sim/sql/table_events.c compares them with the table's rows.
  */
 #ifndef SIM_LEDGER_EVENTS_H
 #define SIM_LEDGER_EVENTS_H

@@ -4,7 +4,7 @@
  */
 #include "sim/ledger/ledger_state.h"
 
-/* bounds the path from a client to its data, because servers may call each other in a cycle */
+/* Bounds the path from a client to its data, because servers may call each other in a cycle. */
 #define HOPS_MAX 8u
 
 void ledger_open(struct world *world, uint32_t id)

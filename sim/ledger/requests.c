@@ -21,9 +21,9 @@ struct request_write {
 #define DUPLICATE_LOST    (UINT32_MAX - 1)
 #define DUPLICATES_MAX    63u /* A request that reaches this count keeps it. */
 
-/* What tells apart the runs that one request causes on purpose. */
+/* Distinguishes the runs that one request causes on purpose. */
 struct run_context {
-    int64_t key;    /* Of the message that is being handled. */
+    int64_t key;    /* The key of the message that is being handled. */
     uint32_t scope; /* A hash of that key and of the iterations of all callers. */
     uint32_t request : 31, has_key : 1; /* Only a token needs `request`. */
 };

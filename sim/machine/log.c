@@ -1,4 +1,4 @@
-/* Formatted lines for the log of a component. */
+/* Writes printf-formatted lines to a component's log. */
 #include "sim/machine/log.h"
 
 void log_printf(struct world *world, uint32_t id, const char *format, ...)

@@ -1,4 +1,4 @@
-/* Formatted lines for the log of a component. */
+/* Writes printf-formatted lines to a component's log. */
 #ifndef SIM_MACHINE_LOG_H
 #define SIM_MACHINE_LOG_H
 

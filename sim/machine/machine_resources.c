@@ -1,4 +1,4 @@
-/* The resources of a machine: CPU, memory, disk and network card. */
+/* Reports a machine's use of its CPU, memory, disk and network card. */
 #include "sim/engine/resource.h"
 #include "sim/machine/machine.h"
 

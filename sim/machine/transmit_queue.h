@@ -9,7 +9,7 @@
 
 /* A ring buffer in the arena. */
 struct transmit_queue {
-    ref times; /* uint64_t[limit], in nondecreasing order */
+    ref times; /* A uint64_t array, in nondecreasing order. */
     uint32_t first, count, limit;
 };
 
@@ -24,7 +24,7 @@ static inline uint32_t transmit_queue_after(const struct world *world,
     }
     return departures->count;
 }
-/* Requires count < limit. transmit_queue_push grows the ring if necessary. */
+/* The ring must have a free slot. transmit_queue_push grows it if necessary. */
 static inline void transmit_queue_put(const struct world *world, struct transmit_queue *departures,
                                       uint64_t time_ns)
 {

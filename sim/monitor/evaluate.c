@@ -31,8 +31,8 @@ static struct rule_row *row_at(const struct world *world, const struct vector *r
 
 /* --- Sending alerts to Alertmanager ----------------------------------------------------------- */
 
-/* Returns the index of a series' notice, creating it if necessary, or UINT32_MAX if out of
- * memory. */
+/* Returns the index of a series' alert instance, creating it if necessary, or UINT32_MAX if out
+ * of memory. */
 static uint32_t alert_notice_find_or_create(struct world *world, uint32_t id, uint32_t alert,
                                             const struct promql_row *row)
 {

@@ -3,7 +3,7 @@
  * monitor.
  *
  * It is not a component itself. TCP recognizes its port (TCP_EXPORTER_PORT) and delivers its socket
- * events here. It shares the fate of its process: nothing listens after a kill, and nothing
+ * events here. It fails together with its process: nothing listens after a kill, and nothing
  * responds during a pause.
  */
 #include "sim/balancer/balancer.h"

@@ -83,7 +83,7 @@ struct alert_group {
     event_id next;      /* its next tick */
     uint64_t empty_ns;  /* when it became empty */
     uint64_t told_ns;   /* time of its last notification, or 0 */
-    struct vector told; /* struct told: the alerts in that notification */
+    struct vector told; /* The alerts in that notification. */
 };
 struct told {
     uint32_t alert, target, bucket;
@@ -192,7 +192,7 @@ void evaluate_reschedule(struct world *world, uint32_t id);
 void manager_start(struct world *world, uint32_t id);
 void manager_stop(struct world *world, uint32_t id); /* A power cut discards all state. */
 void manager_reload(struct world *world, uint32_t id);
-/* Receives the notice with this index from Prometheus. */
+/* Receives the alert instance with this index from Prometheus. */
 void manager_receive_alert(struct world *world, uint32_t id, uint32_t index);
 void manager_group_due(struct world *world, uint32_t id, uint32_t index);
 bool group_by_check(const char *labels, struct error *error);

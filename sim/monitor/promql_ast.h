@@ -117,7 +117,7 @@ struct expression {
 
 extern const char *const call_names[CALLS], *const aggregation_names[AGGREGATIONS],
                                                 *const operator_signs[OPERATORS];
-extern const uint8_t operator_ranks[OPERATORS]; /* A higher rank binds more tightly. */
+extern const uint8_t operator_ranks[OPERATORS]; /* A higher value binds more tightly. */
 enum { RANK_LOWEST = 1, RANK_HIGHEST = 5 };
 
 static inline bool operator_is_set(unsigned sign)

@@ -216,7 +216,7 @@ static void handle_scrape_response(struct world *world, uint32_t id, uint32_t in
         return;
     finish_scrape(world, id, scraped, answer->http.status == 200);
     for (uint32_t i = 0; i < answer->payload_bytes / sizeof(struct exported); i++) {
-        /* Adding a sample may move what the region holds. */
+        /* Copy the value, because adding a sample may move the payload. */
         const struct exported one = ((const struct exported *)payload_of(world, answer))[i];
         had[one.metric / 64] |= (uint64_t)1 << one.metric % 64;
         samples_add(world, &monitor_of(world, id)->samples,
@@ -227,7 +227,7 @@ static void handle_scrape_response(struct world *world, uint32_t id, uint32_t in
     memcpy(scraped->had, had, sizeof had);
 }
 
-/* HTTP messages carry no payload, so the values are read when the page has arrived. */
+/* HTTP messages carry no payload, so the values are read once the whole response has arrived. */
 static void handle_actuator_response(struct world *world, uint32_t id, uint32_t index,
                                      const struct message *piece)
 {

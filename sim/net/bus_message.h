@@ -1,6 +1,6 @@
 /*
  * A chat message that travels over a message bus to several servers, each of which holds some of
- * the room's members. The code calls it a post.
+ * the room's members.
  *
  * All copies of the message, in kernels, brokers and servers, share one reference-counted record.
  * When the last copy is dropped, the members who have not received it count as having missed it.
@@ -12,8 +12,8 @@
  * A message that a real app publishes takes the same paths without a room, and its recipients are
  * not counted.
  *
- * A network message carries its post as a payload (sim/net/payload.h), which is shared rather than
- * copied.
+ * A network message carries the record as its payload (sim/net/payload.h), which is shared rather
+ * than copied.
  */
 #ifndef SIM_NET_BUS_MESSAGE_H
 #define SIM_NET_BUS_MESSAGE_H
@@ -21,7 +21,7 @@
 #include "sim/net/deliveries.h"
 #include "sim/net/redis_string.h"
 
-/* The payload_bytes of a struct message that carries a post. */
+/* The payload_bytes of a struct message that carries a bus message. */
 #define PAYLOAD_POST UINT32_MAX
 
 struct bus_message {
@@ -48,7 +48,7 @@ static inline struct bus_message *bus_message_at(const struct world *world, ref 
     return (struct bus_message *)arena_at(&world->region, post);
 }
 
-/* Creates a record from the fields of *post, with one copy held by the caller. Returns 0 if the
+/* Creates a record with the given fields, with one copy held by the caller. Returns 0 if the
  * region is full. */
 ref bus_message_new(struct world *world, const struct bus_message *post);
 /* Creates a record for a message that an app publishes to a channel. */
@@ -64,7 +64,7 @@ void bus_message_drop(struct world *world, ref post);
 void bus_message_keep(struct world *world, ref post);
 void bus_message_release(struct world *world, ref post);
 
-/* Attaches the post to a message. Each send of that message adds a copy. */
+/* Attaches the record to a network message. Each send of that message adds a copy. */
 static inline void bus_message_carry(struct message *message, ref post)
 {
     message->payload = post;
@@ -82,8 +82,8 @@ static inline bool bus_message_has_reached(const struct world *world, ref post, 
     uint32_t i = number - p->room.first;
     return (bits[i / 64] >> i % 64 & 1) != 0;
 }
-/* Records that the post is written to the room member with this number. Returns true the first
- * time, which is the delivery that counts. */
+/* Records that the message is written to the room member with this number. Returns true the
+ * first time, which is the delivery that counts. */
 bool bus_message_mark_delivered(struct world *world, ref post, uint32_t number);
 /* Records why a copy failed. The first recorded cause is used for members who miss the message. */
 static inline void bus_message_fails(struct world *world, ref post, enum missed why)

@@ -16,7 +16,8 @@ static inline bool resp_answer_is_short(const struct message *answer)
            answer->bytes <= sizeof answer->reply.unused;
 }
 
-/* Copies answer->bytes bytes from `at`. If the region is full, the reply has no content. */
+/* Copies as many bytes from `at` as the reply's size says. If the region is full, the reply has
+ * no content. */
 static inline void resp_answer_write(struct world *world, struct message *answer, const char *at)
 {
     void *to = resp_answer_is_short(answer) ? &answer->reply.unused
@@ -25,8 +26,8 @@ static inline void resp_answer_write(struct world *world, struct message *answer
         memcpy(to, at, answer->bytes);
 }
 
-/* Returns the reply's answer->bytes bytes, which are valid as long as `answer` is, or NULL if it
- * has no content. */
+/* Returns the reply's bytes, which are valid as long as the message is, or NULL if it has no
+ * content. */
 static inline const char *resp_answer_of(const struct world *world, const struct message *answer)
 {
     return answer->payload == 0 && resp_answer_is_short(answer)

@@ -39,8 +39,8 @@ enum sql_type {
     SQL_ALTER,   /* table, time_ns; key: the lock_mode that an online ALTER works under, or 0 */
     SQL_LOCK,    /* table */
     SQL_DROP,    /* table */
-    /* place: the position for ledger_ack, once committed. For a select, key is the last write to
-     * the row that it saw, or 0. The level in its flags is the session's. */
+    /* index: the log position for ledger_ack, once committed. For a select, key is the last
+     * write to the row that it saw, or 0. The level in its flags is the session's. */
     SQL_OK,
     SQL_ERROR,  /* error */
     SQL_DELETE, /* It always has a struct sql_query. It comes last because digests contain types. */

@@ -114,11 +114,11 @@ struct sql_result {
     /* The value of a selected row, or NULL if there is none; the key of an inserted row; otherwise
      * the number of rows that were found or changed. */
     struct sql_value value;
-    uint64_t rows; /* Found or changed. With SQL_FIRST, so many keys follow. */
+    uint64_t rows; /* Found or changed. With SQL_FIRST, this many keys follow. */
     int64_t keys[];
 };
 
-/* Gives the message a zeroed query with room for so many keys, and adds them to its size on the
+/* Gives the message a zeroed query with room for `keys` keys, and adds them to its size on the
  * wire. Returns NULL if the region is full. */
 static inline struct sql_query *sql_query_write(struct world *world, struct message *message,
                                                 uint32_t keys)

@@ -160,7 +160,7 @@ COLD static bool attempt_is_retried(struct world *world, uint32_t id, uint32_t c
         return true;
     }
     calls_of(world, id)->failed += call_has(c, CALL_COUNTED);
-    /* The pool lists a database's exceptions itself, but it does not know of this timeout. */
+    /* The pool records a database's exceptions itself, but it is unaware of this timeout. */
     if (!call_has(c, CALL_HEALTH) && (!target->settings.sql || c->expired))
         mitigations_count_failure(world, id, target->settings.name, why, is_gated(world, id, c));
     return false;

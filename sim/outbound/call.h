@@ -1,18 +1,21 @@
 /*
- * Outgoing calls of a process: one request and its response, with a timeout, the process's
- * mitigations (sim/resilience), the ledger and the log.
+ * Outgoing calls of a process. A call is one request and its response. It has a timeout, passes
+ * through the process's mitigations (sim/resilience), and is recorded in the ledger and the log.
  *
- * A target is a store, Sentinels, a Redis Cluster, a balancer, a server, a database or a broker.
- * Each target has a pool of connections, and each connection carries one call at a time.  With
- * redis_client=lettuce, Redis commands share one connection instead (sim/outbound/lettuce.h).
+ * A target is a Redis server, a set of Sentinels, a Redis Cluster, a load balancer, a server, a
+ * database or a broker. Each target has a pool of connections, and each connection carries one call
+ * at a time. With redis_client=lettuce, Redis commands share one connection instead
+ * (sim/outbound/lettuce.h).
  *
- * The owner
- *  - starts its state with `struct pools pools; struct calls calls;`, and calls calls_init;
- *  - passes on its one event number, and the sockets for which calls_own_cookie is true;
- *  - calls calls_next until it returns false after each event, unless it is paused;
- *  - calls calls_gone when its process ends.
- * Nothing calls the owner back.  A function that can end a call fills a `struct call_result` and
- * returns true, and the owner passes the result to the code that its `origin` names.
+ * The component that owns the calls must:
+ * - start its state with `struct pools pools; struct calls calls;`, and call calls_init;
+ * - forward the event number reserved for calls, and the sockets for which calls_own_cookie is
+ *   true;
+ * - call calls_next after each event until it returns false, unless the process is paused;
+ * - call calls_gone when its process exits.
+ *
+ * There are no callbacks. A function that can end a call fills a `struct call_result` and returns
+ * true, and the owner passes the result to the code that its `origin` names.
  */
 #ifndef SIM_OUTBOUND_CALL_H
 #define SIM_OUTBOUND_CALL_H
@@ -31,7 +34,8 @@ struct calls {
     struct row_list readable; /* Subscriptions whose socket may hold a message. */
     uint32_t waiting; /* The first target with waiting calls; the others follow in index order. */
     uint32_t overdue; /* The first call that may have timed out while the process was stopped. */
-    uint32_t connections_max;      /* For targets of call_target; the owner may change it. */
+    /* The pool size for targets created by call_target. The owner may change it. */
+    uint32_t connections_max;
     uint32_t http_connections_max; /* The same for HTTP.  RestTemplate has no limit by default. */
     uint32_t event;
     uint32_t lettuce_has_work;
@@ -89,7 +93,7 @@ enum call_flag {
 
 struct call_request {
     uint32_t target;
-    uint32_t caller;     /* The origin's own number, which is returned in the result. */
+    uint32_t caller;     /* An ID chosen by the origin, which is returned in the result. */
     uint16_t origin;     /* enum call_origin */
     uint16_t flags;      /* enum call_flag */
     uint32_t slot;       /* With CALL_HAS_SLOT. */
@@ -118,15 +122,15 @@ void call_cancel(struct world *world, uint32_t id, uint32_t call);
 enum call_news {
     CALL_ENDED,        /* The call is over, and its index is free. */
     CALL_READY,        /* CALL_DELEGATED: send an attempt now, and report it with call_finish. */
-    CALL_MESSAGE,      /* CALL_SUBSCRIBES: `response` has arrived, and the call continues. */
-    CALL_OTHER_SOCKET, /* The event `why` on the socket `to`; see CALL_COOKIE_OTHER. */
+    CALL_MESSAGE,      /* With CALL_SUBSCRIBES: `response` has arrived, and the call continues. */
+    /* A socket event, in `why`, for the socket in `to`; see CALL_COOKIE_OTHER. */
+    CALL_OTHER_SOCKET,
     CALL_OTHER_TURN,   /* `turn` belongs to a mitigation_call that the origin made itself. */
     CALL_OTHER_END     /* `end` belongs to a pools_submit that the origin made itself. */
 };
 
-/* calls_next is the only reader of mitigation_next and pools_next.  Callers that other code gives
- * to mitigation_call and pools_submit must not have this bit, and come back with CALL_FROM_ROUTE.
- */
+/* Only calls_next consumes mitigation_next and pools_next. A caller ID that other code passes to
+ * mitigation_call or pools_submit must not have this bit, and is returned with CALL_FROM_ROUTE. */
 #define CALL_CALLER_BIT (1u << 31)
 
 struct call_result {
@@ -135,10 +139,11 @@ struct call_result {
     uint32_t caller;
     uint32_t why;   /* enum refusal; 0 for success. */
     uint32_t to;    /* The component that the last attempt was sent to, or 0. */
-    uint32_t tries; /* The attempts that it took. */
+    uint32_t tries; /* The number of attempts made. */
     uint64_t write; /* The acknowledged write of this call or of the called server, or 0. */
     union {
-        /* Its type is 0 if none arrived.  Its payload is valid until the event is over. */
+        /* Its type is 0 if no response arrived. Its payload is valid until the current event
+         * ends. */
         struct message response;
         struct mitigation_action turn;
         struct pool_end end;
@@ -171,11 +176,11 @@ static inline bool calls_own_cookie(uint64_t cookie)
 }
 bool calls_socket(struct world *world, uint32_t id, uint64_t cookie, uint32_t socket,
                   enum socket_event what, struct call_result *result);
-/* While the process is `stopped`, a timeout is only noted, and calls_next reports it later. */
+/* While the process is `stopped`, a timeout is only recorded, and calls_next reports it later. */
 bool calls_event(struct world *world, uint32_t id, const struct event *event, bool stopped,
                  struct call_result *result);
 
-/* Reports such a timeout at once, if this call has one. */
+/* Reports such a recorded timeout immediately, if this call has one. */
 bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_result *result);
 
 static inline bool calls_have_work(const struct world *world, uint32_t id)

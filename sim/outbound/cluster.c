@@ -122,7 +122,7 @@ static void assign_nodes(struct world *world, uint32_t id, struct call_target *t
             c->node = call_cluster_node(world, target, c);
         struct node_pool *pool = call_node_pool(world, target, c->node);
         if (pool == NULL)
-            return; /* The region is full, so the world stops. */
+            return; /* The region is full, so the simulation stops. */
         c->sequence = ++sequence;
         pool->first_waiter = pool->first_waiter != 0 ? pool->first_waiter : call;
     }

@@ -63,7 +63,7 @@ void call_connection_open(struct world *world, uint32_t id, uint32_t call)
     struct outgoing_call *c = outgoing_at(world, id, call);
     c->state = index != 0 ? ATTEMPT_CONNECTED : ATTEMPT_GATED;
     if (index == 0)
-        return; /* The region is full, so the world stops. */
+        return; /* The region is full, so the simulation stops. */
     struct call_target *target = call_target_at(world, id, c->request.target);
     struct call_connection *connection = call_connection_at(world, id, index);
     bool dedicated = call_has(c, CALL_SUBSCRIBES);
@@ -194,7 +194,7 @@ COLD static bool error_received(struct world *world, uint32_t id, uint32_t index
         mitigations_of(world, id)->status = (uint16_t)response->http.status;
     if (why != REFUSED_MOVED)
         failure_log(world, id, &connection->on, (enum refusal)why, response);
-    /* After a master has become a replica, a new connection asks the Sentinels again. */
+    /* After a master has become a replica, a new connection queries the Sentinels again. */
     call_connection_release(world, id, index,
                             why == REFUSED_STATUS
                                 ? (response->flags & HTTP_FLAG_CLOSE) != 0

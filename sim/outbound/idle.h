@@ -1,8 +1,8 @@
 /*
- * Idle HTTP connections, as Reactor Netty's ConnectionProvider evicts them.
+ * Eviction of idle HTTP connections, as in Reactor Netty's ConnectionProvider.
  *
- * The pool checks `maxIdleTime` when it lends a connection.  Otherwise an expired connection stays
- * open, unless `evictInBackground` sets an interval at which the pool checks all of them.
+ * The pool checks `maxIdleTime` when a connection is acquired. Otherwise an expired connection
+ * stays open, unless `evictInBackground` sets an interval at which the pool checks all of them.
  */
 #ifndef SIM_OUTBOUND_IDLE_H
 #define SIM_OUTBOUND_IDLE_H
@@ -12,7 +12,8 @@
 enum idle_parameter { IDLE_MAX_TIME, IDLE_EVICT_IN_BACKGROUND, IDLE_PARAMETERS };
 
 /* clang-format off */
-/* IDLE_PARAMETERS rows from the index `first` on, for clients, servers and workers. */
+/* Defines IDLE_PARAMETERS table entries, starting at index `first`, for clients, servers and
+ * workers. */
 #define IDLE_PARAMETER_ROWS(first) \
     [(first) + IDLE_MAX_TIME] = {"maxIdleTime", UNIT_DURATION, MS_NS, 86400 * SECOND_NS, "off", \
         "off=0", true, \
@@ -27,19 +28,19 @@ enum idle_parameter { IDLE_MAX_TIME, IDLE_EVICT_IN_BACKGROUND, IDLE_PARAMETERS }
         "maxIdleTime이 지난 커넥션을 닫는 주기. off이면 요청이 커넥션을 빌릴 때만 검사합니다"}
 /* clang-format on */
 
-/* Part of a process's calls. */
+/* The eviction settings and timer, which are a member of `struct calls`. */
 struct idle_eviction {
-    uint64_t max_idle_ns, interval_ns; /* 0 is off. */
+    uint64_t max_idle_ns, interval_ns; /* 0 disables the setting. */
     event_id timer;
 };
 
-/* The background check uses the owner's event for calls, with this value in payload.u32[2], where a
- * scan for replicas has its target. */
+/* The background check uses the owner's event for calls, with this value in payload.u32[2]. A
+ * replica scan stores its target in the same field. */
 #define IDLE_TIMER_MARK UINT32_MAX
 
-/* Reads the owner's rows, which start at the index `first`. */
+/* Reads the owner's eviction parameters, which start at index `first`. */
 void call_configure_idle_eviction(struct world *world, uint32_t id, unsigned first);
-/* Closes expired connections until the one that the target would lend next is usable. */
+/* Closes expired connections until the target's next idle connection is usable. */
 void call_evict_idle_connections_on_acquire(struct world *world, uint32_t id, uint32_t target);
 /* A process that is `stopped` skips this check. */
 void call_evict_idle_in_background(struct world *world, uint32_t id, bool stopped);

@@ -109,7 +109,7 @@ void lettuce_submit(struct world *world, uint32_t id, uint32_t call)
     uint32_t index = lettuce_route(world, id, c);
     c->state = ATTEMPT_GATED;
     if (index == 0)
-        return; /* The region is full, so the world stops. */
+        return; /* The region is full, so the simulation stops. */
     const struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     const char *rejection = find_rejection(lettuce_of(world, id), endpoint);
     if (rejection != NULL) {
@@ -201,8 +201,8 @@ static bool reply_received(struct world *world, uint32_t id, struct lettuce_endp
     return call_complete(world, id, call, why, result);
 }
 
-/* TRUTH lettuce.replay: unanswered commands are sent again, so Redis may execute them twice.  Each
- * copy therefore has its own number in the ledger. */
+/* TRUTH lettuce.replay: commands without a reply are sent again, so Redis may execute them
+ * twice. Each transmission therefore has its own number in the ledger. */
 static void commands_rebuffer(struct world *world, uint32_t id, struct lettuce_endpoint *endpoint)
 {
     for (uint32_t call; (call = endpoint->in_flight.last) != 0;) {

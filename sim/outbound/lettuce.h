@@ -1,12 +1,12 @@
 /*
  * Lettuce 6, Spring Boot's default Redis client, as Spring Data Redis configures it.
  *
- * All commands for a target share one connection, and Redis answers them in order.  While that
- * connection is down, commands wait in a buffer and the client reconnects with a backoff.  A
- * timeout never closes the connection.  Each pipeline opens a connection of its own.  Locks do not
- * use this client.
+ * All commands for a target share one connection, and Redis replies to them in order. While that
+ * connection is down, commands wait in a buffer and the client reconnects with a backoff. A timeout
+ * never closes the connection. Each pipeline opens a connection of its own. Locks do not use this
+ * client.
  *
- * The owner has LETTUCE_PARAMETER_ROWS in its table, which redis_client_configure reads.
+ * The owner has LETTUCE_PARAMETER_ROWS in its parameter table, which redis_client_configure reads.
  */
 #ifndef SIM_OUTBOUND_LETTUCE_H
 #define SIM_OUTBOUND_LETTUCE_H
@@ -29,7 +29,8 @@ enum lettuce_parameter {
 #define LETTUCE_TIMEOUT_NS         (60 * SECOND_NS)
 #define LETTUCE_CONNECT_TIMEOUT_NS (10 * SECOND_NS)
 
-/* Whether Lettuce carries the calls to these names.  `previous` counts if they were removed. */
+/* Returns true if calls to these names use Lettuce. If the named component has been removed, it
+ * returns the earlier result, `previous`. */
 bool lettuce_serves(const struct world *world, uint32_t id, const char *names,
                     enum call_lookup lookup, bool previous);
 

@@ -157,7 +157,7 @@ void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index
     /* Only the thread that held the lock fails, so its call moves to a closed endpoint. */
     const uint32_t closed = lettuce_create(world, id, endpoint->target, ENDPOINT_COMMANDS, 0);
     if (closed == 0)
-        return; /* The region is full, so the world stops. */
+        return; /* The region is full, so the simulation stops. */
     lettuce_close(world, id, closed, REFUSED_CONNECT);
     row_list_take_out(outgoing_links(world, id), &lettuce_endpoint_at(world, id, index)->buffered,
                       call);
@@ -188,7 +188,7 @@ void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
                       lettuce_reconnect_delay(world, id, endpoint->attempts, endpoint->created_ns));
 }
 
-/* If no Sentinel answers, the watchdog uses the previous address. */
+/* If no Sentinel responds, the watchdog uses the previous address. */
 static void lookup_continue(struct world *world, uint32_t id, uint32_t index,
                             enum socket_event what)
 {
@@ -218,7 +218,7 @@ static void lookup_continue(struct world *world, uint32_t id, uint32_t index,
         socket_opened(world, id, index);
 }
 
-/* A PING represents the HELLO, which Redis answers even while it loads its data. */
+/* A PING represents the HELLO command, to which Redis replies even while it loads its data. */
 static void handshake_send(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);

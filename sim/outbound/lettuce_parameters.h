@@ -7,7 +7,7 @@
 #define LETTUCE_DAY_NS (86400 * SECOND_NS)
 
 /* clang-format off */
-/* LETTUCE_PARAMETERS rows from the index `first` on. */
+/* Defines LETTUCE_PARAMETERS table entries, starting at index `first`. */
 #define LETTUCE_PARAMETER_ROWS(first) \
     [(first) + LETTUCE_CLIENT] = {"redis_client", UNIT_CHOICE, 0, 0, "pool", "pool|lettuce", true, \
         "Redis client. pool sends one command at a time on each connection, like Jedis. lettuce " \

@@ -1,11 +1,12 @@
 /*
- * How Lettuce follows a Sentinel failover with read-from=upstream (SentinelConnector).
+ * Makes Lettuce follow a Sentinel failover with read-from=upstream (SentinelConnector).
  *
  * An event from a Sentinel schedules a refresh. The refresh asks the first Sentinel that responds
  * for the master and its replicas, connects to all of them, and waits until each has responded or
- * failed. Only then do commands move. Just after a failover, the old master is listed as a replica
- * that is not down yet, so a silent one delays that refresh by a whole timeout. Refreshes can
- * overlap, and a later one that no longer lists the old master may finish first.
+ * failed. Commands switch to the new master only after that. Just after a failover, the old master
+ * is listed as a replica that is not down yet, so an unresponsive old master delays that refresh by
+ * a whole timeout. Refreshes can overlap, and a later one that no longer lists the old master may
+ * finish first.
  */
 #include "sim/outbound/lettuce_state.h"
 #include "sim/net/payload.h"
@@ -154,7 +155,7 @@ static void refresh_apply(struct world *world, uint32_t id, uint32_t index)
     const bool has_connection = commands->state != ENDPOINT_NO_MASTER && commands->node != 0;
     if (probe != 0 && has_connection && commands->node == master)
         return;
-    /* The commands for a node that is gone fail, and are not sent to the new master. */
+    /* Commands for an unreachable node fail, and are not sent to the new master. */
     if (has_connection && probe_find(world, id, index, commands->node) != 0)
         commands->is_retired = 1;
     else
@@ -162,7 +163,7 @@ static void refresh_apply(struct world *world, uint32_t id, uint32_t index)
     const uint32_t next =
         probe != 0 ? probe : lettuce_create(world, id, target, ENDPOINT_COMMANDS, master);
     if (next == 0)
-        return; /* The region is full, so the world stops. */
+        return; /* The region is full, so the simulation stops. */
     commands = lettuce_endpoint_at(world, id, next);
     commands->role = ENDPOINT_COMMANDS;
     if (probe == 0)

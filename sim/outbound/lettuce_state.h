@@ -1,8 +1,8 @@
 /*
  * The private state and functions that the files of the Lettuce client share.
  *
- * Socket events and timers only record what has happened. lettuce_next does the work, because it
- * runs only while the process does, and because one event can end many calls.
+ * Socket events and timers only record what has happened. lettuce_next does the work, because it is
+ * called only while the process is running, and because one event can end many calls.
  */
 #ifndef SIM_OUTBOUND_LETTUCE_STATE_H
 #define SIM_OUTBOUND_LETTUCE_STATE_H
@@ -22,11 +22,11 @@ struct lettuce {
 
 enum endpoint_role {
     ENDPOINT_COMMANDS,
-    ENDPOINT_PIPELINE,        /* It carries one pipeline, and closes when that call has ended. */
+    ENDPOINT_PIPELINE,        /* Carries one pipeline, and closes when that call has ended. */
     ENDPOINT_SENTINEL_EVENTS, /* read-from=upstream subscribes to the Sentinel `node`. */
-    ENDPOINT_REFRESH,         /* It asks a Sentinel for all nodes, and then waits for its probes. */
-    ENDPOINT_PROBE,           /* It tests for its `refresh` whether `node` responds. */
-    ENDPOINT_SLOT_LOOKUP      /* It reloads the slot map, and holds commands until there is one. */
+    ENDPOINT_REFRESH,         /* Queries a Sentinel for all nodes, and then waits for its probes. */
+    ENDPOINT_PROBE,           /* Tests whether `node` responds, on behalf of its `refresh`. */
+    ENDPOINT_SLOT_LOOKUP      /* Reloads the slot map, and buffers commands until a map is available. */
 };
 
 enum endpoint_state {
@@ -41,9 +41,10 @@ enum endpoint_state {
 
 /* A logical connection, which outlives its sockets, like Lettuce's DefaultEndpoint. */
 struct lettuce_endpoint {
-    uint64_t created_ns; /* A free row keeps its link here, and is zero otherwise. */
+    /* A free entry stores its free-list link here, and its other fields are zero. */
+    uint64_t created_ns;
     uint32_t target;
-    uint32_t node; /* A fixed address, or 0 for the one that the target's names lead to. */
+    uint32_t node; /* A fixed address, or 0 to resolve the target's names. */
     uint32_t last; /* The component that it was last connected to, or 0 if there was none. */
     uint32_t attempts;
     uint32_t refresh; /* The endpoint that a probe belongs to. */
@@ -58,7 +59,8 @@ struct lettuce_endpoint {
     uint8_t is_due;          /* Its timer has fired. */
     uint8_t is_readable;
     uint8_t has_ended; /* The socket has been closed by the peer, or has failed. */
-    uint8_t was_reset; /* It has failed, so the oldest command in flight gets the exception. */
+    /* The socket has failed, so the oldest command in flight gets the exception. */
+    uint8_t was_reset;
     event_id timer;
     uint64_t quiet_until_ns; /* There is no adaptive refresh before this time. */
 };
@@ -89,7 +91,8 @@ static inline bool endpoint_awaits_first_connection(const struct lettuce_endpoin
            (endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_SLOT_LOOKUP);
 }
 
-/* A route's target also carries locks, which stay in the pool as Redisson's do. */
+/* Returns true if the call uses Lettuce. Locks on a route's target still use the pool, as in
+ * Redisson. */
 static inline bool lettuce_carries(const struct call_target *target, const struct outgoing_call *c)
 {
     return target->settings.lettuce &&
@@ -101,10 +104,10 @@ static inline bool lettuce_carries(const struct call_target *target, const struc
  * Changing a setting that a connection depends on replaces that connection. */
 void lettuce_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
                        uint64_t timeout_ns);
-/* Decides whether Lettuce carries the commands for a route's target. */
+/* Decides whether the commands for a route's target use Lettuce. */
 void lettuce_target_update(struct world *world, uint32_t id, struct call_target *target);
 void lettuce_submit(struct world *world, uint32_t id, uint32_t call);
-/* Forgets a call that has timed out or was cancelled.  Its reply will be discarded. */
+/* Removes a call that has timed out or was cancelled. Its reply will be discarded. */
 void lettuce_withdraw(struct world *world, uint32_t id, uint32_t call);
 bool lettuce_next(struct world *world, uint32_t id, struct call_result *result);
 /* Retires the endpoints of a target, or of all targets if it is 0. */
@@ -125,9 +128,9 @@ void lettuce_timer_fired(struct world *world, uint32_t id, uint32_t index);
 /* How long an attempt waits for a TCP connection. */
 uint64_t lettuce_connect_timeout(const struct world *world, uint32_t id, uint32_t target);
 void lettuce_connect(struct world *world, uint32_t id, uint32_t index);
-/* Gives up the socket.  The endpoint reconnects, unless it has never been connected. */
+/* Closes the socket. The endpoint reconnects, unless it has never been connected. */
 void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index);
-/* An attempt to connect has failed, and the endpoint has never been connected. */
+/* Handles a failed connection attempt of an endpoint that has never been connected. */
 void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index);
 void lettuce_close(struct world *world, uint32_t id, uint32_t index, unsigned why);
 void lettuce_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
@@ -147,7 +150,7 @@ void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target,
 void lettuce_activated(struct world *world, uint32_t id, uint32_t index);
 void lettuce_sentinel_event(struct world *world, uint32_t id, uint32_t target,
                             const struct message *event);
-/* Handles an event on the socket of a refresh, which leads to a Sentinel. */
+/* Handles an event on a refresh's socket to a Sentinel. */
 void lettuce_refresh_socket(struct world *world, uint32_t id, uint32_t index,
                             enum socket_event what);
 /* Applies the result of a refresh, unless one of its probes is still connecting. */

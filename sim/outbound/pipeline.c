@@ -1,4 +1,6 @@
-/* The commands of a pipeline, their replies and their entries in the ledger. */
+/*
+ * Sends the commands of a pipeline, matches their replies, and records their writes in the ledger.
+ */
 #include "sim/outbound/pipeline.h"
 
 #include "sim/outbound/state.h"
@@ -78,7 +80,7 @@ bool pipeline_receive(struct world *world, uint32_t id, const struct outgoing_ca
 {
     struct pipeline *batch = pipeline_of(world, call);
     if (message_protocol(&result->response) != PROTOCOL_RESP)
-        return true; /* The peer is not a Redis, so no further reply will come. */
+        return true; /* The peer is not a Redis server, so no further reply will come. */
     const uint64_t write = batch->commands[batch->received++].write;
     const unsigned why = resp_refusal((enum resp_type)result->response.type);
     result->to = from;

@@ -1,7 +1,8 @@
 /*
- * Publishing as KafkaTemplate and RabbitTemplate do it by default.  Both connect at first use.
- * Kafka's producer buffers and retries, whereas a RabbitMQ message fails with its connection.
- * A Kafka send() blocks until the topic's metadata is known (TRUTH brokers.kafka.metadata.1).
+ * Publishes messages the way KafkaTemplate and RabbitTemplate do by default. Both connect at first
+ * use. Kafka's producer buffers and retries, whereas a RabbitMQ message fails if its connection
+ * fails. A Kafka send() blocks until the topic's metadata is known (TRUTH
+ * brokers.kafka.metadata.1).
  */
 #include "sim/outbound/publisher.h"
 
@@ -138,7 +139,7 @@ static void kafka_proceed(const struct context *c)
     producer_flush(&c->sender);
 }
 
-/* Returns when the send() that has blocked the longest throws. */
+/* Returns the time at which the longest-blocked send() throws. */
 static uint64_t block_deadline(const struct world *world, const struct publishers *all,
                                const struct publisher *p)
 {
@@ -267,7 +268,7 @@ static void amqp_receive(const struct context *c, const struct message *message)
             publication_end(c, row, confirmed ? p->connection.to : 0,
                             confirmed ? 0 : REFUSED_ERROR);
     } else if (message->type == AMQP_CHANNEL_OPEN_OK) {
-        /* Data that the broker does not accept for two heartbeats ends the connection. */
+        /* The connection is closed if the broker accepts no data for two heartbeat intervals. */
         tcp_set_option(world, socket, id, TCP_OPTION_USER_TIMEOUT, 2 * message->amqp.tag);
         trace(world, id, TRACE_CONNECTED, p->connection.to, 0);
         p->connect_deadline_ns = p->failures = 0;

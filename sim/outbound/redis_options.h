@@ -19,7 +19,7 @@ enum keepalive_option {
     KEEPALIVE_OPTIONS
 };
 
-/* Where a kind's table has the parameters of its Redis client. */
+/* The indexes of the Redis client's parameters in a component type's parameter table. */
 struct redis_client_rows {
     unsigned lettuce;   /* The first of enum lettuce_parameter. */
     unsigned options;   /* The first of enum redis_option. */
@@ -27,7 +27,7 @@ struct redis_client_rows {
     unsigned retry_attempts;
 };
 
-/* Reads these rows.  The owner calls it before it sets its targets.  `calls_timeout_ns` is
+/* Reads these parameters. The owner calls it before it sets its targets. `calls_timeout_ns` is
  * calls_timeout if that was set explicitly, and otherwise 0. */
 void redis_client_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
                             uint64_t calls_timeout_ns);
@@ -53,7 +53,7 @@ void redis_client_configure(struct world *world, uint32_t id, struct redis_clien
         "Minimum interval between Lettuce's adaptive refreshes. Since Spring Boot 4.1, it is 5s", \
         "Lettuce 적응형 갱신의 최소 간격. Spring Boot 4.1부터는 5s입니다"}
 
-/* The rows that follow so_keepalive, which is at the index `first`. */
+/* The table entries that follow so_keepalive, which is at index `first`. */
 #define KEEPALIVE_TIMING_ROWS(first) \
     [(first) + KEEPALIVE_IDLE] = {"tcp_keepidle", UNIT_DURATION, SECOND_NS, \
         365 * REDIS_OPTION_DAY_NS, "2h", NULL, true, \

@@ -1,5 +1,5 @@
 /*
- * Which failed commands Redisson 3.52 sends again, and when (TRUTH redisson.timeout,
+ * Decides which failed commands Redisson 3.52 sends again, and when (TRUTH redisson.timeout,
  * redisson.not-idempotent, redisson.refused, redisson.error-reply).
  *
  * These retries happen inside the client, so the mitigations see all of them as one attempt.

@@ -16,8 +16,8 @@
 /* Draws the delay that follows the attempt with this number, which counts from 0. */
 uint64_t redisson_delay_ns(struct world *world, uint32_t id, unsigned attempt);
 
-/* Whether a command that was sent outlives its connection.  Redisson fails only unsent commands
- * when a connection closes, so this one ends with its timeout. */
+/* Returns true if a command that was sent stays pending after its connection closes. Redisson
+ * fails only unsent commands at that point, so a sent command ends with its timeout. */
 bool redisson_awaits_timeout(const struct world *world, uint32_t id, uint32_t call);
 
 /* An attempt has failed with `why` (enum refusal).  Returns true if the call now waits in the state

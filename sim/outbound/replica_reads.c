@@ -17,10 +17,10 @@ struct replica_scan {
     struct vector replicas; /* A struct slot_range for each replica and range that it serves. */
     event_id timer;
     uint32_t socket;      /* It stays open between scans. */
-    uint32_t turn;        /* Selects the Sentinel or the node that is asked. */
+    uint32_t turn;        /* Selects the Sentinel or the node to query. */
     uint32_t reads;       /* The position of the round robin. */
     uint16_t is_scanning; /* The timer is the timeout of a request, and not the interval. */
-    uint16_t has_scanned; /* The first request has been answered or has failed. */
+    uint16_t has_scanned; /* The first request has completed or failed. */
 };
 
 static struct replica_scan *replica_scan_get(const struct world *world,
@@ -83,7 +83,7 @@ static void replica_scan_finish(struct world *world, uint32_t id, uint32_t index
                                                                      : SENTINEL_SCAN_INTERVAL_NS);
 }
 
-/* The known replicas stay in use, and the next scan asks the next address. */
+/* The known replicas stay in use, and the next scan queries the next address. */
 static void replica_scan_fail(struct world *world, uint32_t id, uint32_t index)
 {
     struct replica_scan *scan = replica_scan_get(world, call_target_at(world, id, index));

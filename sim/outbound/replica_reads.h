@@ -1,5 +1,6 @@
 /*
- * Redisson's readMode: reads go to the replicas in turn, and to the master only if there is none.
+ * Redisson's readMode: reads go to the replicas round robin, and to the master only if there is no
+ * replica.
  *
  * The client scans the topology at a fixed interval, so it keeps using a replica that has failed
  * until the Sentinels or the cluster report the failure.
@@ -19,11 +20,11 @@ bool replicas_are_known(struct world *world, uint32_t id, uint32_t index);
 /* Returns the replica for the next attempt of this call, or 0 if it goes to the master. */
 uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct call_target *target,
                                  const struct outgoing_call *call);
-/* `index` is that of the target. */
+/* `index` is the target's index. */
 void replica_scan_on_timer(struct world *world, uint32_t id, uint32_t index, bool stopped);
 void replica_scan_on_socket_event(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
                                   enum socket_event what);
-/* Forgets the replicas.  A process that has ended has no socket left, so it does not close one. */
+/* Discards the known replicas. A process that has exited has no socket left to close. */
 void replica_scan_stop(struct world *world, uint32_t id, struct call_target *target,
                        bool closes_socket);
 /* Sends READONLY, without which a replica of a cluster redirects every read to its master. */

@@ -1,4 +1,7 @@
-/* The request that an attempt sends: the caller's message, or one that the settings generate. */
+/*
+ * Builds and sends the request of an attempt, which is either the caller's message or one generated
+ * from the target's settings.
+ */
 #include "sim/outbound/state.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/http.h"
@@ -45,7 +48,7 @@ HOT struct message generated_command(const struct outgoing_call *c,
     return redis_command(c, type, type == RESP_SET ? settings->value_bytes : 0);
 }
 
-/* The caller's message supplies the post and its bytes, if a chat message is passed on. */
+/* If a chat message is being forwarded, the caller's message supplies it and its size. */
 static struct message http_request(struct world *world, const struct outgoing_call *c)
 {
     struct message message = c->request.message;
@@ -57,7 +60,8 @@ static struct message http_request(struct world *world, const struct outgoing_ca
     return message;
 }
 
-/* Redis only has to reply, and a cluster has to serve a key.  RabbitMQ only has to be connected. */
+/* Sends a health check. Redis only has to reply, and a cluster has to serve a key. RabbitMQ only
+ * has to be connected. */
 COLD static bool health_send(struct world *world, uint32_t id, uint32_t index,
                              struct call_result *result)
 {
@@ -73,7 +77,7 @@ COLD static bool health_send(struct world *world, uint32_t id, uint32_t index,
     return false;
 }
 
-/* A message that the broker's alarm holds back waits for the call's timeout. */
+/* A message that is blocked by the broker's resource alarm waits for the call's timeout. */
 COLD static void exchange_send(struct world *world, uint32_t id,
                                const struct call_connection *connection, ref post)
 {

@@ -11,21 +11,22 @@
 #include "sim/net/bus_message.h"
 
 enum attempt_state {
-    ATTEMPT_GATED = 1, /* It waits in sim/resilience. */
-    ATTEMPT_RESENDING, /* It waits for Redisson's retryDelay. */
+    ATTEMPT_GATED = 1, /* Waiting in sim/resilience. */
+    ATTEMPT_RESENDING, /* Waiting for Redisson's retryDelay. */
     ATTEMPT_QUEUED,
     ATTEMPT_CONNECTED, /* `carrier` is a connection, which may still be opening. */
     ATTEMPT_IN_POOL,   /* `carrier` is a transaction of sim/pool. */
     ATTEMPT_DELEGATED,
     ATTEMPT_ORPHANED, /* Its connection has closed, but Redisson waits for the timeout. */
     ATTEMPT_BUFFERED, /* `carrier` is an endpoint of Lettuce, which has not sent the command. */
-    ATTEMPT_IN_FLIGHT /* That endpoint has sent it. */
+    ATTEMPT_IN_FLIGHT /* That endpoint has sent the command. */
 };
 
 struct outgoing_call {
-    uint32_t before, after; /* In its target's queue, or among the readable subscriptions. */
+    /* Links in the target's queue, or in the list of readable subscriptions. */
+    uint32_t before, after;
     uint32_t carrier;
-    uint32_t cure; /* Its call in sim/resilience, or 0. */
+    uint32_t cure; /* The index of this call in sim/resilience, or 0. */
     uint32_t node; /* The Redis Cluster node, or 0 until it is known. */
     uint8_t state; /* enum attempt_state */
     uint8_t redirects;
@@ -67,9 +68,9 @@ static inline bool call_owns_payload(const struct outgoing_call *c)
 void call_enqueue(struct world *world, uint32_t id, uint32_t call);
 /* Starts the attempt's timeout, unless it is running or has expired. */
 void call_timer_ensure(struct world *world, uint32_t id, uint32_t call);
-/* Sends an attempt that Lettuce has given back, with the target's current settings. */
+/* Sends an attempt that Lettuce has returned unsent, with the target's current settings. */
 void call_dispatch_again(struct world *world, uint32_t id, uint32_t call);
-/* As call_finish, for a result whose `to`, `write` and `response` are already filled in. */
+/* Like call_finish, but for a result whose peer, write and response are already filled in. */
 bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why,
                    struct call_result *result);
 
@@ -85,7 +86,7 @@ void request_send_sql(struct world *world, uint32_t id, uint32_t call);
 
 /* connection.c */
 void call_connection_open(struct world *world, uint32_t id, uint32_t call);
-/* Lends an idle connection, which the caller has taken from the idle list. */
+/* Assigns an idle connection to the call. The caller has already removed it from the idle list. */
 bool call_connection_lend(struct world *world, uint32_t id, uint32_t index, uint32_t call,
                           struct call_result *result);
 void call_connection_release(struct world *world, uint32_t id, uint32_t index, bool closes);
@@ -106,11 +107,12 @@ static inline struct row_links call_connection_links(const struct world *world, 
 /* Sends the unsent commands until the socket is full, in which case SOCKET_WRITABLE follows. */
 void pipeline_send(struct world *world, uint32_t id, const struct outgoing_call *call,
                    uint32_t socket);
-/* Takes the reply in `result`.  After the last one it returns true, and `result` has the reply that
- * decides the attempt. */
+/* Consumes the reply in `result`. After the last reply it returns true, and `result` holds the
+ * reply that determines the attempt's outcome. */
 bool pipeline_receive(struct world *world, uint32_t id, const struct outgoing_call *call,
                       uint32_t from, struct call_result *result);
-/* Both end the unanswered writes.  After a rewind only those are sent again, and otherwise all. */
+/* Both end the writes that have no reply. After a rewind only those commands are sent again, and
+ * after a reset all of them are. */
 void pipeline_rewind(struct world *world, const struct outgoing_call *call,
                      enum ledger_outcome outcome);
 void pipeline_reset(struct world *world, const struct outgoing_call *call,
@@ -138,7 +140,7 @@ uint32_t call_cluster_node(const struct world *world, const struct call_target *
                            const struct outgoing_call *call);
 /* Creates the node's pool if necessary.  Returns NULL if the region is full. */
 struct node_pool *call_node_pool(struct world *world, struct call_target *target, uint32_t node);
-/* Counts the connections to a node.  Node 0 is the master that the Sentinels name. */
+/* Counts the connections to a node. Node 0 is the master that the Sentinels report. */
 uint32_t call_node_connections(const struct world *world, const struct call_target *target,
                                uint32_t node);
 void call_cluster_dequeue(struct world *world, uint32_t id, struct call_target *target,

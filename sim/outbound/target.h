@@ -35,7 +35,7 @@ enum call_lookup {
 
 struct call_settings {
     char name[NAME_BYTES]; /* The name used in error messages and for the circuit breaker. */
-    /* For generated requests. If `keys` is 0, each write gets its own key. */
+    /* For generated requests. If the key count is 0, each write gets its own key. */
     uint64_t keys, value_bytes;
     uint64_t timeout_ns;  /* The timeout of generated requests, or 0 for none. */
     uint32_t connections; /* The maximum per node. For a database, 0 means maximumPoolSize. */
@@ -62,7 +62,8 @@ struct call_target {
     struct row_list queue; /* Calls that wait for a connection. */
     uint32_t queued;
     uint32_t next_waiting;
-    uint32_t connection_count, idle; /* `idle` is the most recently used idle connection. */
+    /* The number of connections, and the most recently used idle connection. */
+    uint32_t connection_count, idle;
     uint32_t gate;                   /* The gate in sim/resilience, or 0 until it is needed. */
     uint16_t is_waiting;             /* Set while it is in the list at calls.waiting. */
     uint16_t is_reserved;
@@ -75,7 +76,8 @@ struct call_target {
     struct vector node_pools;
     struct call_settings settings;
     ref replica_scan; /* The state of sim/outbound/replica_reads.c, or 0. */
-    /* Set once the target has had a replica scan, so its connections may lead to several nodes. */
+    /* Set once the target has had a replica scan, after which its connections may go to several
+     * nodes. */
     uint32_t reads_replicas;
 };
 
@@ -86,7 +88,8 @@ struct call_connection {
     uint32_t call; /* The current call, or 0 while the connection is idle. */
     union {
         struct connector on;
-        struct exchange_link link; /* For a RabbitMQ connection. Its first member is `on`. */
+        /* For a RabbitMQ connection. Its first member is the connector. */
+        struct exchange_link link;
     };
     uint32_t target;
     uint32_t node;     /* The cluster node, or 0. */
@@ -137,7 +140,7 @@ uint32_t call_target_first(const struct world *world, struct call_target *target
 void call_target_reconnect(struct world *world, uint32_t id, uint32_t target);
 uint32_t call_target_gate(struct world *world, uint32_t id, uint32_t index);
 
-/* Whether these names lead to Redis. */
+/* Returns true if these names refer to Redis. */
 bool call_names_are_redis(const struct world *world, const char *names, enum call_lookup lookup);
 /* Returns the lookup method for these names, or `otherwise` if the first component has been
  * removed. */

@@ -138,7 +138,7 @@ static struct exception exception_of(const struct world *world, uint32_t id, uin
     return e;
 }
 
-/* Counts the exception. There is one row per distinct error and pool. */
+/* Counts the exception. There is one entry per distinct error and pool. */
 static const struct exception *exception_count(struct world *world, uint32_t id,
                                                const struct exception *now)
 {

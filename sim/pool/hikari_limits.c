@@ -59,8 +59,8 @@ static struct validated_setting validate_idle_timeout(uint64_t ms, uint64_t life
     return (struct validated_setting){ms, NULL};
 }
 
-/* Stores the effective value and returns true if it has changed. Each change is warned about
- * only once. */
+/* Stores the effective value and returns true if it has changed. A warning is logged only once
+ * per change. */
 static bool apply_validated_setting(struct world *world, uint32_t id, uint32_t pool,
                                     struct pool_limit *limit, struct validated_setting value,
                                     uint64_t written_ms)

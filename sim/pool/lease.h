@@ -38,7 +38,7 @@ struct lease_news {
     bool has_connection, is_standby;
     struct lease_answer answer;
 };
-/* Removes and reports the first lease in the `answered` list, which must not be empty. */
+/* Removes and reports the first lease that has a result. There must be at least one. */
 void pools_next_lease(struct world *world, uint32_t id, struct lease_news *news);
 
 #endif

@@ -8,11 +8,8 @@
  * - name its databases with pools_use when its process starts and after every change of a setting,
  *   and call pools_process_exited when the process exits;
  * - forward its socket events and the pools' single event number, even while it is paused;
- * - collect finished calls after every event, socket event, signal and change, unless it is paused
- *   or stalled:
- *
- *       while (pools_next(world, id, &end)) { the call of end.caller has finished }
- *
+ * - call pools_next until it returns false after every event, socket event, signal and change,
+ *   unless it is paused or stalled. Each result reports one finished call.
  * The pools never call back into the owner, which may submit new calls inside that loop.
  */
 #ifndef SIM_POOL_POOL_H
@@ -166,8 +163,8 @@ struct pool_ask {
  * Returns 0 if the region is full. */
 uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_ask *submission);
 /* Abandons a call, so the owner gets no result. A connection that is running the call is closed.
- * With `goes_on`, it instead stays in use until the transaction ends, as it does when a thread
- * is blocked reading the socket. */
+ * With `keep_running`, it instead stays in use until the transaction ends, as it does when a
+ * thread is blocked reading the socket. */
 void pools_abandon(struct world *world, uint32_t id, uint32_t call, bool goes_on);
 
 struct pool_end {

@@ -1,6 +1,4 @@
-/*
- * Internal state of the SQL pool: the pools, their connections (struct pool_line), and the calls.
- */
+/* Internal state of the SQL pool: the pools, their connections, and the calls. */
 #ifndef SIM_POOL_POOL_STATE_H
 #define SIM_POOL_POOL_STATE_H
 
@@ -41,9 +39,9 @@ enum trouble_kind {
     TROUBLE_NOT_AVAILABLE /* connectionTimeout expired. */
 };
 struct trouble {
-    uint16_t kind;    /* enum trouble_kind */
+    uint16_t kind;    /* enum pool_failure_kind */
     uint16_t dialect; /* enum sql_dialect */
-    uint32_t error;   /* enum sql_error, for TROUBLE_ANSWER. */
+    uint32_t error;   /* enum sql_error, for POOL_FAILURE_SQL_ERROR. */
 };
 
 /* A failure and the numbers in its message. In pools.errors, `count` is the number of
@@ -51,8 +49,8 @@ struct trouble {
 struct exception {
     struct trouble trouble;
     uint32_t to, rules, table;
-    uint32_t number;                      /* The connection's number. */
-    uint32_t pool, active, idle, waiting; /* For TROUBLE_NOT_AVAILABLE. */
+    uint32_t number;                      /* Connections are numbered from 1 in the order of opening. */
+    uint32_t pool, active, idle, waiting; /* For POOL_FAILURE_NOT_AVAILABLE. */
     uint64_t waited_ms, sent_ms;
     uint64_t figures_ns, count;
 };
@@ -78,7 +76,7 @@ struct sql_pool {
     uint32_t dialect; /* The last known dialect of the database. */
     uint32_t started; /* 1 once the pool has opened a connection. */
     uint64_t backoff_ns;
-    struct pool_limit life, keepalive, leak, rest; /* `rest` is idleTimeout. */
+    struct pool_limit life, keepalive, leak, rest; /* The effective time settings. */
     uint64_t housekept_ns;
     struct pool_timer sleep, house;
     struct trouble failure; /* The last failure to connect or to validate. */
@@ -92,7 +90,7 @@ struct pool_line {
     uint32_t socket; /* 0 if the target did not exist or the connection has ended. */
     uint32_t to, call;
     uint32_t number;
-    uint8_t state;   /* enum pool_line_state, or 0 if the slot is free. */
+    uint8_t state;   /* enum pool_connection_state, or 0 if the slot is free. */
     uint8_t awaits;  /* 1 while waiting for a response. */
     uint8_t evicted; /* 1 if the connection is to be closed on return. */
     uint8_t open;    /* 1 if it counts toward `connected`. */
@@ -109,12 +107,12 @@ struct pool_line {
 
 enum pool_call_state { CALL_IS_FREE, CALL_IS_WAITING, CALL_HAS_CONNECTION, CALL_IS_OVER };
 struct pool_call {
-    uint32_t before, after; /* Links in the list of waiting or ended calls. */
+    uint32_t before, after; /* Links in the list of waiting or finished calls. */
     uint32_t caller;        /* 0 if no caller expects the result. */
     uint32_t pool, line;
     uint32_t home;      /* The pool that the call was addressed to. A standby may serve it. */
     uint16_t table;     /* The table of a lease's last statement. */
-    uint16_t has_news;  /* The lease is in the list `answered`. */
+    uint16_t has_news;  /* The lease is in the list `ready_leases`. */
     uint8_t state;      /* enum pool_call_state */
     uint8_t op;         /* enum pool_op */
     uint8_t step;       /* The number of statements that have completed. */
@@ -237,20 +235,20 @@ void transaction_begin(struct world *world, uint32_t id, uint32_t line);
 void transaction_send_next(struct world *world, uint32_t id, uint32_t line);
 void transaction_handle_response(struct world *world, uint32_t id, uint32_t line,
                                  const struct message *answer);
-/* Ends a call that is no longer waiting and has no connection. `why` is an enum refusal, or 0 on
- * success. */
+/* Ends a call that is no longer waiting and has no connection. `refusal` is an enum refusal, or
+ * 0 on success. */
 void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned why);
 
 /* --- lease.c ---------------------------------------------------------------------------------- */
 
-/* Queues the lease for its holder. `answer` is NULL unless the database has responded. */
+/* Queues the lease for its holder. `response` is NULL unless the database has responded. */
 void lease_notify(struct world *world, uint32_t id, uint32_t lease, const struct message *answer);
 void lease_discard_result(struct world *world, uint32_t id, uint32_t lease);
 
 /* --- open_in_view.c: both are only for a call with a view ------------------------------------- */
 
-/* Returns true if the request keeps the connection of the call that has just ended.  `line` is 0 if
- * that connection has broken. */
+/* Returns true if the request keeps the connection of the call that has just ended. `connection`
+ * is 0 if that connection has broken. */
 bool open_in_view_keep(struct world *world, uint32_t id, uint32_t call, uint32_t line);
 /* Returns true if the new call has started on the connection that its request has kept. */
 bool open_in_view_reuse(struct world *world, uint32_t id, uint32_t call);
@@ -263,8 +261,8 @@ void written_forget(struct world *world, struct pools *pools);
 
 /* --- errors.c: exceptions and log lines ----------------------------------------------------- */
 
-/* Counts and logs the exception that a caller receives, and returns its enum refusal. `line` may
- * be 0. If `call` is 0, the exception is only counted. */
+/* Counts and logs the exception that a caller receives, and returns its enum refusal.
+ * `connection` may be 0. If `call` is 0, the exception is only counted. */
 unsigned trouble_throw(struct world *world, uint32_t id, uint32_t call, uint32_t line,
                        struct trouble trouble);
 struct trouble trouble_of(const struct message *answer);

@@ -32,8 +32,8 @@ struct pool_connection_status {
 
 /* Describes pool `i` (from 0). Returns false after the last pool, or if the component has none. */
 bool pool_status(const struct world *world, uint32_t id, uint32_t i, struct pool_status *status);
-/* Iterates over the connections, starting with *at set to 0. Each connection keeps its value of
- * `at`. Returns false at the end. */
+/* Iterates over the connections, starting with *cursor set to 0. Each connection keeps its
+ * cursor value. Returns false at the end. */
 bool pool_connection_status(const struct world *world, uint32_t id, uint32_t *at,
                             struct pool_connection_status *status);
 /* How long a new caller would wait for a connection to this database, judged by the pool's state;

@@ -148,7 +148,8 @@ static void sync_probes_with_process(struct world *world, uint32_t id)
             stop_probe_worker(world, id, type);
         const struct component *process = component_at(world, id);
         const struct pod *pod = pod_of(world, id);
-        /* A newly added component counts as started.  A pod that a fleet created has a due_ns. */
+        /* A newly added component counts as started. A pod that a fleet created has a nonzero
+         * due time. */
         *probes_of(world, id) = (struct probes){
             .clock_ns = pod != NULL && pod->due_ns != 0 ? pod->made_ns : process->began_ns,
             .life = process->life,
@@ -183,7 +184,7 @@ static void append_probe_address(struct text *text, const struct world *world, u
     text_add_u64(text, component_port(world, id));
 }
 
-/* Logs a failed probe. An @ in `why` is replaced by the component's address. */
+/* Logs a failed probe. An @ in `reason` is replaced by the component's address. */
 static void log_probe_failure(struct world *world, uint32_t id, enum probe_type type,
                               const char *why, uint32_t status)
 {
@@ -218,7 +219,7 @@ static void kill_unhealthy_container(struct world *world, uint32_t id, enum prob
     restart_unhealthy(world, id);
 }
 
-/* Records the result of a probe. `why` is NULL if it passed. */
+/* Records the result of a probe. `reason` is NULL if it passed. */
 static void record_probe_result(struct world *world, uint32_t id, enum probe_type type,
                                 const char *why, uint32_t status)
 {

@@ -45,7 +45,7 @@ enum amqp_type {
     /* key: the term. write and body_bytes: the index and term of the candidate's last entry. */
     AMQP_NODE_VOTE,
     AMQP_NODE_VOTED, /* key: the term. write: 1 if the vote is granted. */
-    /* key: the term. tag: a command. write: the command's `born` serial number. */
+    /* key: the term. tag: a command. write: the command's serial number. */
     AMQP_NODE_FORWARD,
     /* key: the current term and the snapshot's term. write: the snapshot's index. payload: the
      * queue's state. */

@@ -8,28 +8,19 @@
  * is not disconnected. Its messages accumulate in the broker's memory until the broker's alarm
  * blocks all publishers (rabbit.fanout.1).
  *
- *     struct exchange_link link = {0}; // In the component's state.
- *     const struct connecting by = {.component = id, .to = "mq", .via = "", .route = &route,
- *                                   .open = connector_connect, .cookie = cookie};
- *     exchange_open(world, &by, "chat", true, &link);
- *
- *     // In the component's socket handler, when the connection is link.on.socket:
- *     if (!exchange_socket(world, id, &link, what))
- *         ; // The connection is lost, so open it again.
- *     while (exchange_receive(world, id, &link, &event))
- *         switch (event.what) {
- *         case EXCHANGE_READY:     // Publishing works, and a subscriber misses nothing from now.
- *         case EXCHANGE_MESSAGE:   // event.word is a published message.
- *         case EXCHANGE_CONFIRMED: // The broker has routed event.word.id to every queue.
- *         }
- *     if (!exchange_publish(world, id, &link, &message))
- *         ; // Treat this like a call that hangs (see below).
+ * The owner keeps a zeroed struct exchange_link in its state and calls exchange_open. It passes the
+ * events of link.connector.socket to exchange_socket, and opens the link again if that returns
+ * false. Otherwise it calls exchange_receive in a loop, which yields these events:
+ * - EXCHANGE_READY: publishing works, and a subscriber misses nothing from now on.
+ * - EXCHANGE_MESSAGE: event.message is a published message.
+ * - EXCHANGE_CONFIRMED: the broker has routed event.message.id to every queue.
  *
  * A message consists of an identifier chosen by the publisher, a body size and, for a chat, the
  * chat message that all of its copies share (sim/net/bus_message.h).
  *
- * This module has no timeout for connecting or for confirms. When the owner's own timeout expires,
- * the owner calls exchange_close and decides when to retry.
+ * This module has no timeout for connecting or for confirms, and a failed exchange_publish should
+ * be treated like a call that hangs. When the owner's own timeout expires, the owner calls
+ * exchange_close and decides when to retry.
  */
 #ifndef SIM_RABBITMQ_AMQP_EXCHANGE_H
 #define SIM_RABBITMQ_AMQP_EXCHANGE_H
@@ -62,8 +53,8 @@ struct exchange_link_event {
     struct exchange_message word;
 };
 
-/* Opens a connection that subscribes or only publishes. link->on.socket is 0 if the broker does
- * not exist. */
+/* Opens a connection that subscribes or only publishes. link->connector.socket is 0 if the
+ * broker does not exist. */
 void exchange_open(struct world *world, const struct connecting *by, const char *exchange,
                    bool subscribes, struct exchange_link *link);
 

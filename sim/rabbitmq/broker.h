@@ -89,7 +89,7 @@ enum channel_flag {
     CHANNEL_BUSY = 16,        /* The CPU is processing the channel's incoming messages. */
     CHANNEL_BLOCKED = 32,     /* An alarm is active, so the channel is not read. */
     CHANNEL_ENDED = 64,       /* The peer has closed the connection. */
-    CHANNEL_HOLDS = 128,      /* `held` was read before the channel was blocked. */
+    CHANNEL_HOLDS = 128,      /* `held_message` was read before the channel was blocked. */
     CHANNEL_CLOSED = 256,     /* The broker has closed the channel and stopped delivering. */
     CHANNEL_SUBSCRIBING = 512 /* Its consumers have not been offered the backlog yet. */
 };
@@ -114,7 +114,8 @@ struct channel {
     uint32_t bound;    /* 1 if the channel has a bound exclusive queue. */
     uint32_t relay;    /* A socket to the queue's broker, or 0 if the queue is local. */
     uint32_t consumer; /* The component that consumes from this channel, or 0. */
-    /* Each of a connection's consumers may have `prefetch` messages, and `in_hand` is their sum. */
+    /* Each of a connection's consumers may have `prefetch` unacked messages, and `unacked_count`
+     * is their sum. */
     uint16_t consumer_count, next_consumer;
     struct vector unacked_counts; /* uint32_t for each consumer, if a classic queue has several */
 };
@@ -150,7 +151,7 @@ struct broker {
     uint64_t published, redelivered, dropped;
     uint32_t state; /* enum broker_state */
     uint32_t alarms;
-    /* When the RabbitMQ application last started. `starts` counts its starts. */
+    /* When the RabbitMQ application last started, and how often it has started. */
     uint64_t started_ns;
     uint32_t starts;
     uint32_t stays; /* 1 if the process keeps running after the application stops. */
@@ -163,7 +164,7 @@ struct broker {
     struct row_list mail;
     uint32_t mail_count;
     uint32_t starved;      /* 1 if flow control has stopped channels from reading. */
-    struct row_list ready; /* Sorted by `place`. */
+    struct row_list ready; /* Sorted by `position`. */
     /* Ready messages that a crash can lose: transient ones, unflushed ones, and those flushed
      * but not synced. */
     uint32_t transient, unwritten, unsynced;
@@ -182,7 +183,7 @@ struct broker {
 
     /* broker_exclusive.c */
     struct rows copies;
-    /* `copy_posts` counts chat messages (sim/net/bus_message.h). */
+    /* `exclusive_payloads` counts chat messages (sim/net/bus_message.h). */
     uint64_t copy_count, copy_bytes, copy_posts;
 
     /* broker_remote.c: another broker in the cluster hosts the queue */
@@ -224,7 +225,7 @@ struct broker {
     uint64_t record_bytes;
     uint64_t active_ns; /* When the queue was last active. */
     event_id idle;
-    uint64_t idle_ns; /* When the `idle` event is due. */
+    uint64_t idle_ns; /* When `idle_timer` is due. */
 
     struct raft raft; /* For a quorum queue. */
 
@@ -243,7 +244,7 @@ enum broker_event {
     BROKER_EVENT_DISK,
     BROKER_EVENT_EXPIRES,
     BROKER_EVENT_BEAT, /* Payload u32: the channel and its serial. */
-    BROKER_EVENT_TICK, /* The same payload as BROKER_EVENT_BEAT. */
+    BROKER_EVENT_TICK, /* The same payload as BROKER_EVENT_HEARTBEAT. */
     BROKER_EVENT_WAL,
     BROKER_EVENT_ELECT, /* Payload u32: the process generation and the election number. */
     BROKER_EVENT_POLL,  /* Payload u32: the process generation, as for BROKER_EVENT_TABLES. */
@@ -408,19 +409,19 @@ void tables_node_up(struct world *world, uint32_t id, uint32_t node);
 void tables_node_down(struct world *world, uint32_t id, uint32_t node);
 void tables_handle_message(struct world *world, uint32_t id, const struct mesh_peer *from,
                            const struct message *what);
-/* tables_shared returns true if both nodes have the same tables. tables_are_partitioned returns
- * true if the nodes can reach each other but their tables have diverged. */
+/* tables_are_shared returns true if both nodes have the same tables. tables_are_partitioned
+ * returns true if the nodes can reach each other but their tables have diverged. */
 bool tables_shared(const struct world *world, uint32_t id, uint32_t node);
 bool tables_are_partitioned(const struct world *world, uint32_t id, uint32_t node);
-/* Logs a line with the node's name between `before` and `after`. */
+/* Logs a line with the node's name between `prefix` and `suffix`. */
 void tables_log(struct world *world, uint32_t id, const char *before, uint32_t node,
                 const char *after);
 
 /* --- partition.c: cluster_partition_handling ---------------------------------------------------
  */
 
-/* partition_of returns a bitmask of the nodes that went down while this one was running.
- * partition_has returns true if this node is in `nodes`. */
+/* partition_lost_nodes returns a bitmask of the nodes that went down while this one was running.
+ * partition_contains_node returns true if this node is in `nodes`. */
 uint64_t partition_of(const struct world *world, uint32_t id);
 bool partition_has(const struct world *world, uint32_t id, uint64_t nodes);
 /* Called when the connection to a node is lost. */
@@ -444,7 +445,7 @@ void broker_start_app(struct world *world, uint32_t id);
 bool letters_are_enabled(const struct world *world, uint32_t id);
 /* Drops the message instead if it would complete a cycle without a rejection. */
 void letters_send(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause);
-void letters_write(struct world *world, uint32_t id); /* Sends those that wait. */
+void letters_write(struct world *world, uint32_t id); /* Sends the waiting dead letters. */
 /* Closes the dead-letter connection if it leads to `node`, or if `node` is 0. */
 void letters_disconnect(struct world *world, uint32_t id, uint32_t node);
 /* Returns false if the socket is not the dead-letter connection. */

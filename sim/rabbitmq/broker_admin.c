@@ -41,7 +41,7 @@ static bool append_queue_column(const struct world *world, uint32_t id, const ch
     return false;
 }
 
-/* `words` lists the columns to print. */
+/* `columns` lists the columns to print. */
 static bool rabbitmqctl_list_queues(const struct world *world, uint32_t id,
                                     const struct command *words, struct text *output,
                                     struct error *error)

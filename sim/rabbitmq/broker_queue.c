@@ -22,7 +22,7 @@ uint32_t queue_message_bytes(uint64_t body)
     return MESSAGE_BYTES + (body > INCLUDED_BODY_BYTES ? (uint32_t)body - INCLUDED_BODY_BYTES : 0);
 }
 
-/* Updates the memory that a message takes; a settled message takes none. */
+/* Updates the memory that a message uses. A settled message uses none. */
 void queue_count_memory(struct world *world, uint32_t id, struct entry *e)
 {
     struct broker *b = broker_of(world, id);
@@ -166,7 +166,7 @@ void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struc
 
 /* --- Removing messages ------------------------------------------------------------------------ */
 
-/* The broker forgets an acked message; the index on the disk may still list it. */
+/* Releases an acked message. The on-disk index may still list it. */
 void queue_settle(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);
@@ -209,7 +209,7 @@ COLD static void drop_first(struct world *world, uint32_t id, enum ledger_cause 
     entry_discard(world, id, entry, cause);
 }
 
-/* A requeued message returns to its old place (TRUTH brokers.rabbit.requeue.1). */
+/* A requeued message returns to its original position (TRUTH brokers.rabbit.requeue.1). */
 COLD static void entry_nacked(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);

@@ -7,11 +7,12 @@
 #include "sim/rabbitmq/broker.h"
 
 struct death {
-    uint32_t queue;       /* This is the broker that declared the queue. */
-    uint32_t queue_order; /* This distinguishes it from a later broker with the same index. */
+    uint32_t queue;       /* The broker that declared the queue. */
+    uint32_t queue_order; /* Distinguishes that broker from a later one with the same index. */
     ref earlier;
-    ref next_of_broker;     /* The list begins at `deaths` of the broker that made this entry. */
-    uint32_t logged_starts; /* This is the broker's `starts` + 1 when it logged the cycle. */
+    /* The list begins at `death_histories` of the broker that created this entry. */
+    ref next_of_broker;
+    uint32_t logged_starts; /* The broker's `start_count` plus 1 when it logged the cycle. */
 };
 
 static struct death *death_history_get_entry(const struct world *world, ref history)

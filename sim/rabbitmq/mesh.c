@@ -47,7 +47,7 @@ bool mesh_send(struct world *world, uint32_t id, const struct mesh_peer *peer,
     return peer != NULL && peer->linked != 0 && tcp_send(world, peer->socket, id, what);
 }
 
-/* `first` marks the first message on a new connection. */
+/* `is_greeting` marks the first message on a new connection. */
 static void send_alive_message(struct world *world, uint32_t id, const struct mesh_peer *peer,
                                bool first)
 {
@@ -91,9 +91,9 @@ static void update_peer_state(struct world *world, uint32_t id, struct mesh_peer
     broker_try_finish_boot(world, id);
 }
 
-/* Handles a broken connection, and discards the peer's unread messages. If `ended` is set, the
- * peer's process has exited and its kernel closes the remaining connections. Otherwise this node
- * must close them. */
+/* Handles a broken connection, and discards the peer's unread messages. If `peer_exited` is set,
+ * the peer's process has exited and its kernel closes the remaining connections. Otherwise this
+ * node must close them. */
 static void link_lost(struct world *world, uint32_t id, struct mesh_peer *peer, bool ended)
 {
     const uint32_t node = peer->node;

@@ -39,7 +39,7 @@ struct transit {
 };
 
 struct message_tracking_root {
-    uint64_t first; /* The write number of the first row. */
+    uint64_t first; /* The write number of the first element of `messages`. */
     struct vector rows;
     struct vector wires; /* Indexed by socket, with one entry per direction. */
     struct vector transits;
@@ -82,7 +82,8 @@ struct vector *message_tracking_ensure_commands(struct world *world)
     return root == NULL ? NULL : &root->commands;
 }
 
-/* Shifts the rows to make room for a write that is older than the first one but arrives later. */
+/* Shifts the messages to make room for a write that is older than the first one but arrives
+ * later. */
 COLD static void extend_tracked_rows_back(struct world *world, struct message_tracking_root *root,
                                           uint64_t write)
 {
@@ -264,7 +265,8 @@ COLD static bool orders_grow(struct world *world, struct message_tracking_root *
     return true;
 }
 
-/* Returns true if a later message with the same key has already been processed. */
+/* Records the write as its key's latest, or returns true if a later one has already been
+ * processed. */
 static bool is_late(struct world *world, uint64_t write, uint64_t key, uint32_t group)
 {
     struct message_tracking_root *root = root_of(world);
@@ -487,7 +489,7 @@ static bool keeper_takes_writes(const struct world *world, uint32_t id)
 }
 
 /* Checks that the ledger's counts of processed messages, summed over all writers, agree with the
- * rows. */
+ * tracked messages. */
 static bool keeper_check(const struct world *world, uint32_t member, struct text *why)
 {
     const struct message_tracking_root *root = root_of(world);

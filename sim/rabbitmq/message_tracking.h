@@ -18,15 +18,16 @@ void message_tracking_publish(struct world *world, uint32_t broker, uint64_t wri
 void message_tracking_copy(struct world *world, uint64_t write); /* Adds another copy. */
 void message_tracking_drop(struct world *world, uint64_t write, enum ledger_cause cause);
 
-/* Records that the leader of a Kafka partition has appended the message. `again` is true if its
- * log already had it. */
+/* Records that the leader of a Kafka partition has appended the message. `is_duplicate` is true
+ * if its log already had it. */
 void message_tracking_append(struct world *world, uint32_t log, uint64_t write, bool again);
-/* Adjusts the number of copies by `copies`, and the number of unavailable copies by `away`. A
- * copy is unavailable if it is in a follower's log or on a broker that is down. */
+/* Adjusts the number of copies by `copies`, and the number of unavailable copies by
+ * `unavailable`. A copy is unavailable if it is in a follower's log or on a broker that is down. */
 void message_tracking_replica(struct world *world, uint64_t write, int copies, int away,
                               enum ledger_cause cause);
 
-/* Returns the number of copies and sets *away to the number of unavailable ones. Used by tests. */
+/* Returns the number of copies and sets *unavailable to the number of unavailable ones. Used by
+ * tests. */
 uint32_t message_tracking_copies(const struct world *world, uint64_t write, uint32_t *away);
 
 /* Returns when a broker first accepted the message, or TIME_NEVER if it has been processed or

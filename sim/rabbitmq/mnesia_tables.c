@@ -231,7 +231,7 @@ void tables_node_down(struct world *world, uint32_t id, uint32_t node)
     send_to_table_peers(world, id, &check);
 }
 
-/* Handles a partial partition. The node `between` can still reach the lost node and would keep
+/* Handles a partial partition. The node `proxy` can still reach the lost node and would keep
  * sharing tables with both sides, so this node pauses or disconnects from it too. */
 static void partial_partition(struct world *world, uint32_t id, uint32_t lost, uint32_t between)
 {

@@ -85,7 +85,7 @@ enum raft_role { RAFT_FOLLOWER, RAFT_CANDIDATE, RAFT_LEADER };
 
 struct raft_consumer {
     uint32_t node, channel, serial;
-    /* A prefetch of 0 means no limit. `in_hand` counts the unacked messages. */
+    /* A prefetch of 0 means no limit. */
     uint32_t prefetch, in_hand;
     uint16_t no_ack;
     uint16_t index; /* The index among the consumers of its connection. */
@@ -101,7 +101,7 @@ struct raft_seen {
 
 struct raft {
     uint32_t role, term, voted, leader; /* `leader` is a component, or 0 if none is known. */
-    struct vector log;                  /* struct raft_slot, starting after index `cut`. */
+    struct vector log;                  /* struct raft_slot, starting after `snapshot_index`. */
     uint32_t cut, cut_term;             /* The last index covered by a snapshot, and its term. */
     /* The last indexes written and synced. `syncing` is 1 during an fsync. */
     uint32_t written, synced, syncing;
@@ -128,7 +128,7 @@ struct raft {
     uint32_t installs; /* 1 while a snapshot from the leader is not yet on disk. */
 
     /* raft_limits.c */
-    /* `told` has the values that this leader has proposed. */
+    /* `proposed_settings` has the values that this leader has proposed. */
     uint64_t settings[RAFT_SETTINGS], told[RAFT_SETTINGS];
     /* 1 if the queue is full, and rejects publishes until a fifth of it is free. */
     uint32_t refuses;
@@ -141,7 +141,7 @@ struct raft {
     uint32_t serves;
     struct vector consumers, seen;
     struct vector waiting; /* u32: this node's proposals that are not applied yet. */
-    /* Indexes into `waiting`: the first pending command, and the first not yet sent to the
+    /* Indexes into `proposals`: the first pending command, and the first not yet sent to the
      * leader. */
     uint32_t waiting_first, forwarded;
     uint32_t agreed; /* The log matches the leader's up to this index. */
@@ -244,7 +244,8 @@ void raft_snapshot_synced(struct world *world, uint32_t id, const struct payload
 /* Installs another node's snapshot, which replaces all of this node's state. */
 void raft_snapshot_install(struct world *world, uint32_t id, const struct raft_snapshot *other);
 void raft_snapshot_stop(struct world *world, uint32_t id); /* Called when the process has exited. */
-/* Discards all snapshots. If `files` is set, the disk still exists and their files are deleted. */
+/* Discards all snapshots. If `delete_files` is set, the disk still exists and their files are
+ * deleted. */
 void raft_snapshot_forget(struct world *world, uint32_t id, bool files);
 uint32_t raft_snapshot_wire_bytes(const struct raft_snapshot *snapshot);
 

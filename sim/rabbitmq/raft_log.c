@@ -14,8 +14,8 @@
 
 /* --- Commands --------------------------------------------------------------------------------- */
 
-/* Slot 0 is not a command. Its `write` is the head of the free list, and its `born` counts the
- * commands created. */
+/* Slot 0 is not a command. Its `write` is the head of the free list, and its `command_serial`
+ * counts the commands created. */
 struct raft_command *raft_command(const struct world *world, uint32_t command)
 {
     return vector_at(&world->region, message_tracking_commands(world), command);

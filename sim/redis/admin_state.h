@@ -15,7 +15,7 @@ enum takeover_state { TAKEOVER_NONE, TAKEOVER_WAITING, TAKEOVER_RUNNING };
 /* The state of FAILOVER, in which a healthy master hands over its role. The master pauses writes
  * until the replica has caught up, so nothing is lost. */
 struct takeover {
-    uint32_t state;  /* enum takeover_state */
+    uint32_t state;  /* enum redis_failover_state */
     uint32_t target; /* The component, or 0 for any replica that has caught up. */
     uint32_t force;
     uint32_t unused;
@@ -108,14 +108,14 @@ enum stuck {
 struct tools {
     uint64_t pause_until_ns; /* The end of CLIENT PAUSE, or 0. */
     uint32_t pause_all;      /* Reads are paused too. */
-    uint32_t stuck;          /* enum stuck */
+    uint32_t stuck;          /* enum script_busy_state */
     uint64_t script_bytes;   /* The scripts' share of used_memory. */
     ref scripts;             /* struct scripts, or 0 until it is needed. */
     uint32_t unused;
     struct takeover takeover;
-    struct vector slowlog; /* struct slow, oldest first. */
+    struct vector slowlog; /* struct slowlog_entry, oldest first. */
     uint32_t slow_next;
-    uint32_t saves;     /* enum save_order: why the main thread is saving. */
+    uint32_t saves;     /* enum save_reason: why the main thread is saving. */
     uint64_t waits_ns;  /* When the main thread began waiting for the disk. */
     uint64_t flow_next; /* The index of the next sample. */
     struct flow_samples flows[FLOWS];
@@ -139,7 +139,7 @@ void pause_cron(struct world *world, uint32_t id); /* Ends the pause if it has e
  * ---------------------------------------------------------------------------------- */
 struct query;
 /* Records a parsed command that ran for `ns` or was rejected. Its reply starts at offset
- * `begun`. */
+ * `reply_start`. */
 void calls_record_reply(struct query *query, uint32_t begun, bool ran, uint64_t ns);
 /* Records the reply to a simulated client's request, which may be an error. */
 void calls_record_simulated_reply(struct world *world, uint32_t id, uint16_t request,

@@ -21,12 +21,12 @@ void client_accept(struct world *world, uint32_t id, uint32_t connection);
 void client_remove(struct world *world, uint32_t id, uint32_t connection);
 void clients_clear(struct world *world, uint32_t id);
 void client_record_command(struct world *world, uint32_t id, uint32_t connection, uint32_t type);
-/* Adjusts the client's pending output by `more` bytes, which may be negative. Returns true if
+/* Adjusts the client's pending output by `delta` bytes, which may be negative. Returns true if
  * the output exceeds the client's fixed buffer, so that a limit may apply. */
 bool client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more);
 /* May close the connection. */
 void client_limit_check(struct world *world, uint32_t id, uint32_t connection);
-/* Logs that the client is being closed because `output` bytes are pending. */
+/* Logs that the client is being closed because it has too much pending output. */
 void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output);
 void clients_cron(struct world *world, uint32_t id);
 bool clients_sums_agree(const struct world *world, uint32_t id);
@@ -38,8 +38,8 @@ struct output_limit { /* 0 means no limit. */
 };
 /* Parses "CLASS HARD SOFT SECONDS ...". Classes that are not listed get Redis's default limits. */
 bool output_limits_read(const char *words, struct output_limit limits[OUTPUT_CLASSES]);
-/* Returns true if `bytes` violates the limit. *soft_s tracks the second at which the soft limit
- * was exceeded, plus 1. */
+/* Returns true if `bytes` violates the limit. *soft_limit_reached_s tracks the second at which
+ * the soft limit was exceeded, plus 1. */
 bool output_over(const struct world *world, const struct output_limit *limit, uint64_t bytes,
                  uint64_t *soft_s);
 void repl_limit_check(struct world *world, uint32_t id);

@@ -25,11 +25,12 @@ static const struct {
                           {RESP_SLAVEOF, "slaveof"}};
 #define SIMULATED_COMMAND_COUNT (sizeof simulated_commands / sizeof *simulated_commands)
 
-/* This plus a calls_type_index identifies a correction row. Its `ns` is the time that simulated
- * clients' commands took at earlier CPU speeds beyond `heard_ns` each (modulo 2^64). */
+/* This plus a command_stats_index identifies a correction entry. Its `ns` is the time that
+ * simulated clients' commands took at earlier CPU speeds beyond `simulated_cpu_ns` each (modulo
+ * 2^64). */
 #define EARLIER_SPEEDS 0x10000u
 
-/* The size of calls->rows_of. Higher command numbers are found by searching. */
+/* The size of calls->command_indexes. Higher command numbers are found by searching. */
 #define INDEXED 512u
 
 #define ERROR_CODES_MAX 128u /* The limit is needed because scripts can invent error codes. */
@@ -47,7 +48,7 @@ struct error_count {
     uint64_t count;
 };
 
-/* There is one row for each command that has been used. */
+/* There is one entry for each command that has been used. */
 static struct call_count *count_find(const struct world *world, const struct calls *calls,
                                      uint32_t command)
 {
@@ -69,7 +70,7 @@ static struct call_count *count_of(struct world *world, uint32_t id, uint32_t co
     return row;
 }
 
-/* Like count_of, but only searches on a command's first call, which appends its row. */
+/* Like ensure_call_count, but only searches on a command's first call, which appends its entry. */
 static struct call_count *count_indexed(struct world *world, uint32_t id, uint32_t command)
 {
     struct calls *calls = &store_at(world, id)->tools.calls;
@@ -200,8 +201,8 @@ static void append_cmdstat_line(struct text *text, const char *name, struct call
                 count.failed);
 }
 
-/* Adds the simulated clients' calls of this command to `count`, unless `done` shows that an
- * earlier line has included them. */
+/* Adds the simulated clients' calls of this command to `count`, unless `included` shows that an
+ * earlier line has counted them. */
 static struct call_count add_simulated_calls(const struct world *world, const struct calls *calls,
                                              const char *name, struct call_count count, bool *done)
 {

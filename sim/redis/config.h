@@ -7,7 +7,8 @@
 /* --- config_value.c: parsing and formatting values -------------------------------------------- */
 /* Parses a size such as 100, 64kb or 1gb. An empty string is 0, as in Redis (memtoull). */
 bool config_memory(const char *words, uint64_t *bytes);
-/* Parses a setting's value. On failure, returns false and writes Redis's error message to `why`. */
+/* Parses a setting's value. On failure, returns false and writes Redis's error message to
+ * `error`. */
 bool config_value(struct world *world, uint32_t id, unsigned index, const char *words,
                   uint64_t *value, struct text *why);
 /* Gets the minimum and maximum that Redis accepts for a numeric setting. */
@@ -19,7 +20,7 @@ void config_value_add(struct text *text, struct world *world, uint32_t id, unsig
 
 /* --- output_limit.c --------------------------------------------------------------------------- */
 #define OUTPUT_LIMITS_BYTES 240
-/* Applies `words` to the current limits and writes the result to `changed`.  Returns NULL or
+/* Applies `input` to the current limits and writes the new limits to `result`. Returns NULL or
  * Redis's error text. */
 const char *output_limits_change(const struct world *world, uint32_t id, const char *words,
                                  char changed[OUTPUT_LIMITS_BYTES]);

@@ -223,7 +223,8 @@ void overwrites_apply(struct world *world, uint32_t id, uint32_t count)
     store->dirty += count;
     if (keys == 0 || store->cow.bits == 0)
         return;
-    /* All parts of a large range behave alike, so only the writes to its last part are sampled. */
+    /* All slices of a large range behave alike, so only the writes to its last slice are
+     * sampled. */
     const uint32_t parts = (keys + DRAWN_KEYS_MAX - 1) / DRAWN_KEYS_MAX;
     struct overwrites *overwrites = &store->overwrites;
     for (overwrites->undrawn += count; overwrites->undrawn >= parts; overwrites->undrawn -= parts)

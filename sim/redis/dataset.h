@@ -1,10 +1,10 @@
 /*
  * A Redis of production size, whose keys and writes are counted instead of stored.
  *
- * `dataset=` creates a counted range of keys (key_range.c).  `overwrites=` writes to random keys of
- * that range, and one journal entry stands for a batch of those writes.  A batch takes a turn of
- * the event loop, copies pages during a fork, and goes to the AOF and to replicas like its commands
- * would.  It changes no value that a client can read.
+ * `dataset=` creates a counted range of keys (key_range.c). `overwrites=` writes to random keys of
+ * that range, and one journal entry stands for a batch of those writes. A batch takes one event
+ * loop iteration, copies pages during a fork, and goes to the AOF and to replicas as its commands
+ * would. It changes no value that a client can read.
  */
 #ifndef SIM_REDIS_DATASET_H
 #define SIM_REDIS_DATASET_H
@@ -15,10 +15,11 @@ struct overwrites {
     event_id timer;
     uint64_t accrued_ns; /* The writes due before this time are in `waiting` or already done. */
     uint64_t waiting;
-    uint64_t undrawn; /* They were applied during a fork, but have copied no pages yet. */
     /* Writes that were applied during a fork but have not copied any pages yet. */
+    uint64_t undrawn;
+    /* The writes in the batch of the current event loop iteration. */
     uint32_t in_turn;
-    /* Writes that were applied, but whose turn is still waiting for the disk. */
+    /* Writes that were applied, but whose loop iteration is still waiting for the disk. */
     uint32_t unacknowledged;
     struct stream keys;
 };
@@ -26,7 +27,8 @@ struct overwrites {
 /* What the last restart lost. Unlike a client's `acked_lost`, this is not changed by later
  * writes. */
 struct recovery {
-    uint64_t keys_before, unacknowledged; /* These two are as of the end of the last process. */
+    /* Both are measured at the exit of the previous process. */
+    uint64_t keys_before, unacknowledged;
     uint64_t lost_keys, lost_writes;
 };
 
@@ -39,7 +41,8 @@ void dataset_create(struct world *world, uint32_t id);
 void overwrites_start(struct world *world, uint32_t id);
 void overwrites_stop(struct world *world, uint32_t id);
 void overwrites_due(struct world *world, uint32_t id);
-/* Moves a batch of waiting writes into the turn that begins, and charges their CPU time. */
+/* Moves a batch of waiting writes into the loop iteration that is starting, and charges their
+ * CPU time. */
 void overwrites_begin_turn(struct world *world, uint32_t id);
 void overwrites_run(struct world *world, uint32_t id);
 /* Applies a batch, which comes from the server itself or from its master. */

@@ -4,9 +4,9 @@
 
 #include "sim/ledger/ledger.h"
 
-/* Returns true if the write was ever lost, and sets life->lost_at_ns to the time of the fault.
- * Unlike the ledger, this does not count a lost write as replaced once its key has a newer
- * value. */
+/* Returns true if the write was ever lost, and sets history->lost_at_ns to the time of the
+ * fault. Unlike the ledger, this does not count a lost write as replaced once its key has a
+ * newer value. */
 bool store_write_was_lost(const struct world *world, struct ledger_life *history);
 
 #endif

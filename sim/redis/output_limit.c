@@ -30,7 +30,7 @@ static int class_of(const char *word)
     return -1;
 }
 
-/* Parses a limit of 4 words or, unless `whole` is set, of 3 words that apply to replicas.
+/* Parses a limit of 4 words or, unless `needs_class` is set, of 3 words that apply to replicas.
  * Returns NULL or Redis's error message. */
 static const char *limit_read(const char **words, bool whole, struct output_limit *limits)
 {

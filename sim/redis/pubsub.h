@@ -33,7 +33,7 @@ struct published {
 
 struct pubsub {
     struct vector subscribers; /* struct subscriber, in the order of PSUBSCRIBE. */
-    ref ring;                  /* struct published */
+    ref ring;                  /* struct pubsub_message */
     uint32_t limit;
     uint32_t payloads; /* The number of chat messages in the ring. */
     uint64_t first, next;

@@ -19,7 +19,7 @@ void real_file_add_path(struct text *text, const struct world *world, uint32_t f
 
 typedef void take_bytes(void *user, const char *bytes, size_t count);
 
-/* Passes the file's contents to `take` in pieces. `date_ms` is the Unix time of simulated time
+/* Passes the file's contents to `sink` in pieces. `date_ms` is the Unix time of simulated time
  * 0, so a key with ten seconds left expires ten seconds after date_ms + now. The world is left
  * exactly as it was. Returns false if the region has no room for the file's keys. */
 bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, take_bytes *take,

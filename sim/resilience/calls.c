@@ -225,7 +225,7 @@ enum mitigation_end mitigation_attempt_ended(struct world *world, uint32_t id, u
     return MITIGATION_OVER;
 }
 
-/* --- Steps, which return true when the owner has to act on `turn` ----------------------------- */
+/* --- Steps, which return true when the owner has to handle `action` --------------------------- */
 
 static bool step_refuse(struct world *world, uint32_t id, struct mitigation_action *turn,
                         enum refusal why, uint64_t *counter)

@@ -22,7 +22,7 @@ struct results {
 };
 
 struct breaker {
-    ref ring;      /* struct results[size], with one entry per call or per second. */
+    ref ring;      /* struct call_counts[size], with one entry per call or per second. */
     uint32_t size; /* 0 until the first result. */
     uint32_t by_time;
     uint32_t state; /* enum breaker_state */
@@ -80,7 +80,7 @@ void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate);
 
 void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned error);
 /* Parses a list of exception names into one bit per enum refusal. Returns false if a name is
- * unknown, and leaves that name in `word`. */
+ * unknown, and leaves that name in `name`. */
 bool exceptions_read(const char *list, uint64_t *bits, char *word, size_t room);
 
 #endif

@@ -126,7 +126,7 @@ void mitigations_removed(struct world *world, uint32_t id);
 
 /* Returns the gate for the named target, creating it on first use, or 0 if the region is full. */
 uint32_t mitigation_gate(struct world *world, uint32_t id, const char *name);
-/* Starts a call, which includes all of its attempts. `tries` attempts have already been made.
+/* Starts a call, which includes all of its attempts. `attempts` is the number already made.
  * Returns 0 if the region is full. */
 uint32_t mitigation_call(struct world *world, uint32_t id, uint32_t gate, uint64_t caller,
                          uint32_t tries);
@@ -145,7 +145,7 @@ struct mitigation_action {
     uint32_t call;
     uint32_t tries; /* Including this attempt. */
     enum mitigation_step step;
-    enum refusal why; /* Set for MITIGATION_AGAIN and MITIGATION_FAILED. */
+    enum refusal why; /* Set for MITIGATION_WILL_RETRY and MITIGATION_FAILED. */
 };
 bool mitigation_next(struct world *world, uint32_t id, struct mitigation_action *turn);
 static inline bool mitigation_has_next(const struct world *world, uint32_t id)
@@ -158,14 +158,14 @@ enum mitigation_end {
     MITIGATION_WITHHELD, /* The same, because the retry budget denied a retry. */
     MITIGATION_RETRIED   /* mitigation_next will return the next attempt. */
 };
-/* Reports the end of an attempt, at any time after MITIGATION_TIMED. `why` is 0 for success, or
- * an enum refusal. */
+/* Reports the end of an attempt, at any time after MITIGATION_START_TIMEOUT. `refusal` is 0 for
+ * success, or an enum refusal. */
 enum mitigation_end mitigation_attempt_ended(struct world *world, uint32_t id, uint32_t call,
                                              unsigned why);
 /* Cancels a call in any phase, without recording a result. */
 void mitigation_drop(struct world *world, uint32_t id, uint32_t call);
 
-/* Returns the delay before the retry that follows `tries` attempts. */
+/* Returns the delay before the next retry, after `attempts` attempts have been made. */
 uint64_t mitigation_retry_delay(const struct world *world, uint32_t id, struct stream *jitter,
                                 uint64_t tries);
 
@@ -174,12 +174,12 @@ uint64_t mitigation_retry_delay(const struct world *world, uint32_t id, struct s
 /* Appends the response to GET /actuator/circuitbreakers and a newline. It lists only the gates
  * that exist so far. */
 void mitigations_add_actuator(struct text *text, const struct world *world, uint32_t id);
-/* Appends the rows of `report errors`: the final errors of calls to the target `only`, or to any
+/* Appends the rows of `report errors`: the final errors of calls to `only_target`, or to any
  * target if it is NULL. `heading` precedes the first row. Returns false if there are no rows. */
 bool mitigations_add_errors(struct text *text, const struct world *world, uint32_t id,
                             const char *only, const char *heading);
 /* Counts a request to `target` that finally failed, for `report errors`. Its HTTP status is the
- * one last stored in `status`. If it went through mitigation_call (`gated`), the gate has
+ * one last stored in `status`. If it went through mitigation_call (`is_gated`), the gate has
  * already counted it, so only HTTP status errors are recorded here. */
 void mitigations_count_failure(struct world *world, uint32_t id, const char *target, unsigned why,
                                bool gated);

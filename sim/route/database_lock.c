@@ -4,7 +4,7 @@
  * A lock that lies within a transaction uses the transaction's connection, as a native query in a
  * @Transactional method does. Any other lock borrows a connection from the pool until its `unlock`,
  * and the run's further locks in that database share it. The `handle` of a run_lock is that lease,
- * and its `place` is the transaction's depth, or else 0.
+ * and its `position` is the transaction's depth, or else 0.
  */
 #include "sim/ledger/ledger.h"
 #include "sim/route/interpreter.h"

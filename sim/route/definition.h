@@ -12,7 +12,7 @@
 
 #define ROUTE_LINES_MAX     32u
 #define ROUTE_VARIABLES_MAX 8u
-#define ROUTE_LOCKS_MAX     4u /* held at the same time */
+#define ROUTE_LOCKS_MAX     4u /* Locks that a run can hold at the same time. */
 #define ROUTE_LIMIT_MAX     1000u
 #define ROUTES_MAX          256u
 
@@ -26,11 +26,11 @@ enum term_type {
     TERM_ID,
     TERM_NOW,
     TERM_RANDOM,
-    TERM_VALUE /* the row's own value, in `update`, `delete` and `select count` */
+    TERM_VALUE /* The row's own value, in `update`, `delete` and `select count`. */
 };
 
 struct route_term {
-    int64_t number;   /* the number, the N of random(N), or the variable's index from 0 */
+    int64_t number;   /* The number, the N of random(N), or the variable's index from 0. */
     uint32_t type;    /* enum term_type */
     uint32_t is_list; /* The variable holds a LIST (or nil).  A variable never changes its type. */
 };
@@ -101,7 +101,7 @@ static inline bool step_has_trait(enum step_type type, enum step_trait trait)
 }
 
 enum step_flag {
-    STEP_REQUIRES_NEW = 1 << 0, /* on the `begin`, and on its `commit` */
+    STEP_REQUIRES_NEW = 1 << 0, /* Set on both the `begin` and its `commit`. */
     STEP_COUNT_ROWS = 1 << 1,
     STEP_FOR_UPDATE = 1 << 2,
     STEP_FOR_SHARE = 1 << 3,
@@ -133,7 +133,7 @@ enum step_option {
     OPTION_CONFIRMS,
     OPTION_PIPELINE,
     OPTION_CPU,
-    OPTION_TIME, /* also the D of `work D` and `sleep D` */
+    OPTION_TIME, /* Also holds the D of `work D` and `sleep D`. */
     OPTION_TIMEOUT,
     STEP_OPTIONS
 };
@@ -151,15 +151,15 @@ struct route_step {
     uint8_t partner;
     uint16_t flags;  /* enum step_flag */
     uint16_t given;  /* Bit i is set if option i was written. */
-    uint16_t limit;  /* `limit N`, or 0 */
-    name_id name;    /* the table, the ITEM's name, or the outcome (NAME_OK for a bare `return`) */
-    name_id targets; /* REDIS, QUEUE or SERVER as it was written, such as "s1,s2,s3" */
+    uint16_t limit;  /* The N of `limit N`, or 0. */
+    name_id name;    /* The table, the ITEM's name, or the outcome (NAME_OK for a bare `return`). */
+    name_id targets; /* REDIS, QUEUE or SERVER as it was written, such as "s1,s2,s3". */
     /* The table component, or the first of `targets`: read it with route_step_target.  A `begin`
      * has the table of its first statement, and an `unlock` has the targets of its `lock`. */
     uint32_t target;
-    uint32_t route; /* the route component that a `call` names, or 0 */
-    uint32_t slot;  /* the reserved target (sim/outbound/target.h) of a step of shorthand, or 0 */
-    struct route_term key; /* KEY, the ITEM's term, or the `offset` of a select with `limit` */
+    uint32_t route; /* The route component that a `call` names, or 0. */
+    uint32_t slot;  /* The reserved target (sim/outbound/target.h) of a shorthand step, or 0. */
+    struct route_term key; /* KEY, the ITEM's term, or the `offset` of a select with `limit`. */
     struct route_expression value, where;
     uint64_t options[STEP_OPTIONS];
 };
@@ -180,10 +180,10 @@ enum route_listener {
 struct route_line {
     struct route_expression condition; /* The condition of `if`. */
     struct route_term list;            /* The list of `for`, or TERM_ABSENT. */
-    uint8_t iterator;                  /* the index + 1 of the variable of `for`, or 0 */
-    uint8_t variable;                  /* the index + 1 of the variable before `=`, or 0 */
-    name_id catches;                   /* NAME_NONE without `catch` */
-    ref text;            /* the line as it was written, or 0 if it is printed from its steps */
+    uint8_t iterator;                  /* The index + 1 of the variable of `for`, or 0. */
+    uint8_t variable;                  /* The index + 1 of the variable before `=`, or 0. */
+    name_id catches;                   /* NAME_NONE if the line has no `catch`. */
+    ref text;            /* The line as it was written, or 0 if it is printed from its steps. */
     uint32_t listener;   /* enum route_listener */
     int32_t site_offset; /* See line_identity.h. */
     struct route_step step, handler; /* `handler` is the step after `catch ERROR`. */
@@ -192,9 +192,9 @@ struct route_line {
 
 struct route_definition {
     uint32_t references;
-    uint32_t route; /* its component, or 0 for shorthand */
+    uint32_t route; /* The route's component, or 0 for shorthand. */
     uint32_t line_count, variable_count;
-    ref older; /* the route's previous definition, while a request still runs it */
+    ref older; /* The route's previous definition, while a request still runs it. */
     uint32_t unused;
     name_id variables[ROUTE_VARIABLES_MAX];
     struct route_line lines[ROUTE_LINES_MAX]; /* The arena holds only the first `line_count`. */

@@ -12,9 +12,9 @@ extern const struct error_code ROUTE_CALLS_ITSELF[1], NOT_A_ROUTE[1];
 
 struct draft_line {
     char text[DRAFT_LINE_BYTES]; /* Empty for a closing line that the compiler appended. */
-    uint16_t word, byte;         /* where the text starts in the command */
-    bool is_typed; /* If false, the text is not in the command, and errors point at `word`. */
-    uint8_t step_at, handler_at; /* offsets into the text */
+    uint16_t word, byte;         /* The command's argument and byte at which the text starts. */
+    bool is_typed; /* If false, errors point at `argument` as a whole. */
+    uint8_t step_at, handler_at; /* Offsets into the text. */
     struct route_line_stats stats;
 };
 
@@ -22,7 +22,7 @@ struct draft {
     const struct world *world;
     struct error *error;
     const char *name;
-    uint32_t id; /* 0 for a new route */
+    uint32_t id; /* The route's component, or 0 for a new route. */
     unsigned count;
     struct draft_line lines[ROUTE_LINES_MAX];
     struct route_definition definition;
@@ -31,7 +31,8 @@ struct draft {
     char names[ROUTE_LINES_MAX * DRAFT_LINE_BYTES];
 };
 
-/* Inserts the lines of `source`, which is argument `word` of the command, before the line `at`. */
+/* Inserts the lines of `source` before the line `at`. `argument` is the index of `source` in the
+ * command. */
 bool draft_insert(struct draft *draft, unsigned at, const char *source, uint16_t word);
 bool draft_parse(struct draft *draft);
 const char *draft_name(const struct draft *draft, name_id name);

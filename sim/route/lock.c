@@ -18,7 +18,7 @@ struct waiters {
 
 struct place {
     uint32_t before, after;
-    uint32_t queue; /* 0 while the row is free. */
+    uint32_t queue; /* 0 while the entry is free. */
     uint32_t process, run;
 };
 

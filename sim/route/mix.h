@@ -9,10 +9,10 @@
 struct route_mix {
     uint32_t count;
     uint32_t routes[ROUTE_MIX_MAX];
-    uint32_t shares[ROUTE_MIX_MAX]; /* In PERCENT_ONE.  They add up to 100%. */
+    uint32_t shares[ROUTE_MIX_MAX]; /* In units of PERCENT_ONE. They add up to 100%. */
 };
 
-/* An empty text is a mix of no routes.  An error points at the wrong byte of `parameter`. */
+/* An empty text is a mix of no routes. An error points at the offending byte of `parameter`. */
 bool route_mix_parse(const struct world *world, const char *text, uint16_t parameter,
                      struct route_mix *mix, struct error *error);
 /* Returns the routes in the `route=` of any component, for layers that cannot see a client. */

@@ -116,7 +116,7 @@ static bool is_sign(const char *signs, const char *word, const char *c)
            !(*c == '-' && c > word && strchr(signs, c[-1]) && ascii_is_digit(c[1]));
 }
 
-/* Reports a word that does not fit.  The usual cause is an operator without spaces. */
+/* Reports an unexpected word. The usual cause is an operator without spaces. */
 static bool parser_fail_word(const struct parser *p, const char *word,
                              const struct error_code *code, const char *other)
 {

@@ -249,7 +249,7 @@ static bool parse_option(struct parser *p, struct route_step *step)
                        best ? best : step_syntax[step->type].keyword);
 }
 
-/* Checks the options that depend on each other.  `word` is the step's keyword. */
+/* Checks the options that depend on each other. `word` is the step's keyword. */
 static bool check_options(const struct parser *p, const char *word, const char *after,
                           const struct route_step *step)
 {
@@ -276,7 +276,7 @@ static bool check_options(const struct parser *p, const char *word, const char *
            parser_fail(p, word, PIPELINE_UNSUPPORTED, "Redis Cluster");
 }
 
-/* `after` is the keyword before the step, or NULL. */
+/* `preceding_keyword` is the keyword before the step, or NULL. */
 static bool parse_step(struct parser *p, const char *after, struct route_step *step)
 {
     const char *word = peek(p, 0);

@@ -19,10 +19,10 @@ struct parser {
     const struct world *world;
     struct error *error;
     unsigned line;
-    enum shape shapes[ROUTE_VARIABLES_MAX]; /* ANY_SHAPE as long as only nil is assigned */
+    enum shape shapes[ROUTE_VARIABLES_MAX]; /* ANY_SHAPE as long as only nil has been assigned. */
     const char *usage;
     bool expects_comparison;     /* Parsing failed where a condition needs its operator. */
-    char text[DRAFT_LINE_BYTES]; /* the line, with a NUL after each word */
+    char text[DRAFT_LINE_BYTES]; /* The line, with a NUL after each word. */
     const char *words[DRAFT_LINE_BYTES / 2];
     unsigned count, next;
 };
@@ -56,7 +56,7 @@ extern const struct error_code ROUTE_NOT_SQL[1], ROUTE_UNASSIGNED[1], ROUTE_NO_A
 void parser_split(struct parser *p);
 /* Replaces the error of the current line with a hint if the line uses another language's syntax. */
 void parser_explain(struct parser *p);
-/* `at` points into the line's text. */
+/* Sets the position of the current error to `at`, which points into the line's text. */
 bool parser_place_error(const struct parser *p, const char *at);
 bool parser_fail(const struct parser *p, const char *at, const struct error_code *code,
                  const char *other);

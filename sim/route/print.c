@@ -14,7 +14,7 @@ static const char *variable_name(const struct printer *p, int64_t index)
     return name_text(p->world, p->definition->variables[index]);
 }
 
-/* An absent term prints nothing, not even `before`. */
+/* An absent term prints nothing, not even `prefix`. */
 static void print_term(const struct printer *p, const char *before, const struct route_term *term)
 {
     text_add(p->text, term->type != TERM_ABSENT ? before : "");

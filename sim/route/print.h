@@ -21,7 +21,8 @@ void route_print_key(struct text *text, const struct world *world,
 void route_print(struct text *text, const struct world *world,
                  const struct route_definition *definition, const char *separator);
 
-/* Returns how many lines, or their steps, start with these words, and stores the last of them. */
+/* Returns how many lines, or their steps, start with the words of `prefix`, and stores the last
+ * such line. */
 unsigned route_match_lines(const struct world *world, const struct route_definition *definition,
                            const char *words, unsigned *line);
 /* Prints the shortest argument that identifies a line to `edit` and `break`, such as unlock,

@@ -35,7 +35,8 @@ static bool forwards_to(const struct world *world, uint32_t from, uint32_t id, u
     return false;
 }
 
-/* Marks a route that runs at `at` or on one of its backends, and follows the route's calls once. */
+/* Marks a route that runs on `component` or on one of its backends, and follows the route's
+ * calls once. */
 static void route_mark(struct search *search, uint32_t route, uint32_t at)
 {
     const struct world *world = search->world;

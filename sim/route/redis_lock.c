@@ -110,7 +110,7 @@ struct lock_subscription *redis_lock_subscription(struct world *world, uint32_t 
 }
 
 /* A connection to a lost master stays open without traffic, so an idle connection is replaced:
- * soon if it is `suspect`, and otherwise when Redisson's PING would have tested it. */
+ * soon if `is_suspect` is set, and otherwise when Redisson's PING would have tested it. */
 static void subscribe(struct world *world, uint32_t id, uint32_t target, bool suspect)
 {
     struct lock_subscription *subscription = redis_lock_subscription(world, id, target);

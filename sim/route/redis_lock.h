@@ -31,7 +31,7 @@ struct acquisition {
     uint16_t target;
     uint8_t awaited;     /* The replicas that the last WAIT asked for. */
     uint8_t retries : 7; /* Retries after attempts that no replica confirmed. */
-    /* The replicas are being asked to confirm the release of such an attempt. */
+    /* The lock of such an attempt is being released, and the replicas are asked to confirm that. */
     uint8_t is_given_back : 1;
 };
 _Static_assert(sizeof(struct acquisition) == sizeof((struct run *)0)->scratch, "it fits");

@@ -20,22 +20,23 @@ enum route_fault {
  * zeroes it. */
 struct route_break {
     uint32_t fault;       /* enum route_fault */
-    uint32_t line;        /* from 0 */
+    uint32_t line;        /* Counted from 0. */
     uint64_t duration_ns; /* 0 pauses the process until `resume`. */
 };
 
 struct route {
     ref definition;
     uint32_t outcome_count;
-    uint32_t slot; /* unique among the routes, and below ROUTES_MAX */
+    uint32_t slot; /* Unique among the routes, and below ROUTES_MAX. */
     uint32_t unused;
     uint64_t thrown; /* Bit i is set if a caller can receive outcome i as a failure. */
     struct route_break pending;
-    uint64_t runs, running, retries, statements, failed; /* sim/ledger/anomalies.h has the rest. */
+    /* The other counters are in sim/ledger/anomalies.h. */
+    uint64_t runs, running, retries, statements, failed;
     /* Set by a `get` of TABLE:KEY or a read on a standby.  Until then, staleness has no value. */
     uint64_t observes_staleness;
     struct histogram latency;
-    uint64_t builtin_outcomes[NAME_ERROR]; /* indexed by NAME_OK to NAME_REFUSED */
+    uint64_t builtin_outcomes[NAME_ERROR]; /* Indexed by NAME_OK to NAME_REFUSED. */
     uint64_t outcomes[ROUTE_OUTCOMES_MAX];
     name_id outcome_names[ROUTE_OUTCOMES_MAX];
 };
@@ -50,8 +51,8 @@ static inline struct route *route_of(const struct world *world, uint32_t id)
 void route_count_run(struct world *world, uint32_t id, name_id outcome, bool failed,
                      uint64_t latency_ns);
 
-/* Returns the route that argument `word` of the command names. Otherwise sets the error and
- * returns 0. */
+/* Returns the route named by the command's word at index `argument`. Otherwise sets the error
+ * and returns 0. */
 uint32_t need_route(struct world *world, const struct command *command, uint16_t word,
                     struct error *error);
 /* Gives each route a metric for every name that the routes which it calls can throw. */
@@ -62,7 +63,8 @@ bool route_check_default(const struct world *world, uint32_t server, const char 
 /* Refuses a `to=` of a balancer if a backend's `route=` would lead back to that balancer. */
 bool route_check_backends(const struct world *world, uint32_t balancer, const char *backends,
                           struct error *error);
-/* Returns a component that uses this route or table, or 0.  A running route is its own user. */
+/* Returns a component that uses this route or table, or 0. A route with runs in progress counts
+ * as using itself. */
 uint32_t route_user(const struct world *world, uint32_t id);
 
 #endif

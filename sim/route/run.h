@@ -22,7 +22,7 @@ struct runs {
     uint32_t first_ready;  /* The tag of a run that is ahead of that list, or 0. */
     uint32_t spare;        /* Ended runs, which are reused without clearing all of their fields. */
     struct vector due;     /* Events that belong to no run, until runs_next handles them. */
-    uint32_t epoch;        /* Incremented by runs_gone, so that older events are ignored. */
+    uint32_t epoch;        /* Incremented by runs_on_exit, so that older events are ignored. */
     uint16_t event, is_configured;
     uint64_t count; /* Runs in progress. */
     struct stream random;
@@ -31,8 +31,9 @@ struct runs {
     uint64_t fixed_delay_ns;
     event_id schedule_timer;
     /* The owner keeps these up to date.  They are the defaults of `timeout=`. */
-    uint64_t timeout_ns;     /* calls_timeout */
-    uint64_t sql_timeout_ns; /* calls_timeout if it was set explicitly, and otherwise 0 */
+    uint64_t timeout_ns;     /* The value of calls_timeout. */
+    /* The value of calls_timeout if it was set explicitly, and otherwise 0. */
+    uint64_t sql_timeout_ns;
 };
 
 static inline struct runs *runs_of(const struct world *world, uint32_t id)
@@ -43,11 +44,11 @@ static inline struct runs *runs_of(const struct world *world, uint32_t id)
 /* --- The owner's process ---------------------------------------------------------------------- */
 
 void runs_init(struct world *world, uint32_t id, uint8_t event);
-/* Call this when the process has started and after each change of a setting, after pools_use.  It
- * opens pools for the tables that the kind's leads_to reaches, and runs the route `scheduled` (a
- * component, or 0 for none) with a fixed delay.  A draining process passes 0. */
+/* Call this when the process has started and after each change of a setting, after pools_use. It
+ * opens pools for the tables that the kind's leads_to reaches, and runs `scheduled_route` (a
+ * component, or 0 for none) with a fixed delay. A draining process passes 0. */
 void runs_configure(struct world *world, uint32_t id, uint32_t scheduled, uint64_t fixed_delay_ns);
-/* Ends all runs without cleanup.  Call it before calls_gone, and when the owner is removed. */
+/* Ends all runs without cleanup. Call it before calls_on_exit, and when the owner is removed. */
 void runs_gone(struct world *world, uint32_t id);
 void runs_event(struct world *world, uint32_t id, const struct event *event);
 void run_call_result(struct world *world, uint32_t id, const struct call_result *result);

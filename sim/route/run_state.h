@@ -27,7 +27,8 @@ struct run_lock {
     struct run_item item;
     uint32_t place;  /* Entry in QUEUE_LOCAL_LOCK, or 0 for Redis. See also database_lock.c. */
     uint32_t holder; /* Entry in QUEUE_HOLDERS, or 0 while the slot is free. */
-    uint32_t handle; /* The Redis executor's own number for the lock. */
+    /* The executor's own number for the lock: Redis's handle, or a database lease. */
+    uint32_t handle;
     uint32_t line;
 };
 
@@ -127,10 +128,12 @@ struct step_executor {
     void (*result)(struct world *world, struct run *run, const struct route_step *step,
                    const struct call_result *result);
     void (*timer)(struct world *world, struct run *run, const struct route_step *step);
-    /* The run has ended while `run->flight` was set.  `run->outcome` and `failed` are final. */
+    /* The run has ended while `run->first_flight` was set. `run->outcome` and `failed` are
+     * final. */
     void (*run_ended)(struct world *world, struct run *run);
-    /* These three belong to the process.  `caller` includes RUN_CALLER_REDIS or RUN_CALLER_QUEUE.
-     * After `gone`, no timer of runs_after arrives, and all runs and queues are freed. */
+    /* These three belong to the process. `caller` includes RUN_CALLER_REDIS or RUN_CALLER_QUEUE.
+     * After `on_exit`, no timer of runs_set_process_timer arrives, and all runs and queues are
+     * freed. */
     void (*process_result)(struct world *world, uint32_t id, const struct call_result *result);
     void (*process_timer)(struct world *world, uint32_t id, uint32_t caller, uint64_t data);
     void (*gone)(struct world *world, uint32_t id);
@@ -145,7 +148,8 @@ extern const struct step_executor redis_lock_executor, redis_executor, queue_exe
 
 /* Both end the current step and stop its timer.  They never run another step themselves. */
 void run_done(struct world *world, struct run *run, struct sql_value result);
-/* `error` is the name that `catch` sees, or NAME_NONE to derive it from `why` (enum refusal). */
+/* `error` is the name that `catch` sees, or NAME_NONE to derive it from `refusal` (enum
+ * refusal). */
 void run_fail(struct world *world, struct run *run, unsigned why, name_id error);
 /* Adds an acknowledged write to those that the response confirms. 0 is ignored. */
 void run_wrote(struct world *world, struct run *run, uint64_t write);
@@ -178,7 +182,7 @@ void run_trace(const struct world *world, const struct run *run, struct request_
 
 /* --- Locks (lock.c) --------------------------------------------------------------------------- */
 
-/* The Redis executor calls this before run_done.  It counts `lock_overlaps`; `store` may be 0. */
+/* An executor calls this before run_done. It counts `lock_overlaps`; `redis` may be 0. */
 struct run_lock *run_lock_acquired(struct world *world, struct run *run, struct run_item item,
                                    uint32_t number, uint32_t store);
 /* Frees the slot of the lock that an `unlock` closes, and returns a copy.  The interpreter starts

@@ -24,7 +24,7 @@ struct shorthand_options {
     uint32_t cache_breaker;
 };
 
-/* The lines of parts[0] that implement one target of `calls=`, or `publish=`. */
+/* The lines of definitions[0] that implement one target of `calls=`, or `publish=`. */
 struct shorthand_stage {
     uint16_t first_line;
     uint16_t direct_line; /* The line + 1 of the call or lookup if it needs no run, or else 0. */
@@ -37,7 +37,7 @@ struct shorthand {
     uint32_t leader; /* The run whose single flight has ended, until its followers have resumed. */
     uint32_t leader_why, flight_why;
     struct shorthand_stage stages[DIRECT_STAGES_MAX];
-    uint16_t stage_count; /* 0 if the steps have several parts, which always need a run. */
+    uint16_t stage_count; /* 0 if the steps span several definitions, which always need a run. */
     uint16_t site; /* Equal in processes with equal steps, whose writes are therefore comparable. */
     uint32_t direct_calls[DIRECT_STAGES_MAX]; /* Calls in progress on the fast path, by stage. */
     struct shorthand_options options;
@@ -64,8 +64,8 @@ void shorthand_removed(struct world *world, uint32_t id);
 #define SHORTHAND_KEYED    2u /* The variable k holds a key that the cache step still needs. */
 #define SHORTHAND_CHAT     4u
 
-/* `index` is the run, right after run_start.  `post` is a chat message of `body` bytes that HTTP
- * calls pass on, or 0, and the trace measures writes from `since_ns`. */
+/* `index` is the run, right after run_start. `post` is a chat message of `body_bytes` bytes that
+ * HTTP calls pass on, or 0, and the trace measures writes from `since_ns`. */
 void shorthand_prepare(struct world *world, uint32_t id, uint32_t index, uint64_t since_ns,
                        ref post, uint32_t body);
 /* A chat's handshakes and messages skip `publish`, because the server sends messages to its bus. */
@@ -82,7 +82,8 @@ void shorthand_wake(struct world *world, uint32_t id);
 struct shorthand_direct {
     uint64_t started_ns;
     uint64_t lookup; /* The key + 1 of a cache lookup, or 0. */
-    uint32_t run;    /* The number that all calls of the request have in place of a run's. */
+    /* The run number that all calls of the request share, because it has no real run. */
+    uint32_t run;
     uint32_t stages; /* The number of stages that the request has started. */
 };
 /* Starts the next stage. The call's result carries CALL_FROM_OWNER and the request's tag. */

@@ -15,6 +15,6 @@ struct step_syntax {
 extern const struct step_syntax step_syntax[STEP_TYPES];
 extern const struct parameter step_options[STEP_OPTIONS];
 extern const char *const route_operators[OPERATOR_GREATER_EQUAL + 1];
-extern const char *const route_terms[TERM_VALUE + 1]; /* "" for a term that is not a keyword */
+extern const char *const route_terms[TERM_VALUE + 1]; /* "" for a term that is not a keyword. */
 
 #endif

@@ -144,7 +144,8 @@ static bool route_uses(const struct world *world, uint32_t route, uint32_t id)
     return false;
 }
 
-/* The parameter may be a mix, such as browse:90%,buy:10%, and a restart loads the file's value. */
+/* The parameter may be a mix, such as browse:90%,buy:10%. The file's value counts too, because a
+ * restart loads it. */
 static bool parameter_names(const struct world *world, uint32_t user, const char *parameter,
                             const char *name)
 {

@@ -299,8 +299,8 @@ void sentinel_handle_request(struct world *world, uint32_t id, struct caller *ca
 /* --- `tell` -------------------------------------------------------------------------------------
  */
 
-/* Reports commands that Redis has but the simulator lacks as not simulated, instead of as
- * unknown. */
+/* Reports a command that Redis has but the simulator lacks as not simulated, instead of as
+ * unknown. Returns false for any other command. */
 static bool not_simulated(const struct string *words, uint32_t count, struct text *answer)
 {
     static const char *const others[] = {"SHUTDOWN", "COMMAND", "ACL"};

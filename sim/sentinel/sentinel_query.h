@@ -27,7 +27,7 @@ struct sentinel_query {
     uint32_t id;
     uint32_t count;
     const struct string *words; /* Each is NUL-terminated. */
-    struct caller *caller;      /* For `tell`, this has no connection. */
+    struct caller *caller;      /* For `tell`, this is a caller without a connection. */
     struct reply *reply;
     struct text *told; /* For `tell`, the output of multi-field replies. NULL for an application. */
 };

@@ -53,7 +53,8 @@ static const char *direct_subscription_names(const struct world *world, uint32_t
     return names;
 }
 
-/* The bus, the subscription, the session store and the cache, in this order. */
+/* The auxiliary dependencies are the bus, the subscription, the session store and the cache, in
+ * this order. */
 enum { NEED_SUBSCRIPTION = 1, NEED_CACHE = 3, NEEDS };
 
 static const char *auxiliary_dependency(const struct world *world, uint32_t id, uint32_t need,
@@ -84,8 +85,8 @@ uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i)
     return pools_standby(world, id, i);
 }
 
-/* A request is served without an optional response, and a running process no longer needs what it
- * called at startup. */
+/* Optional calls and startup calls are not hard dependencies, because a request is served
+ * without the former and a running process no longer needs the latter. */
 void server_depends(const struct world *world, uint32_t id, struct dependencies *on)
 {
     struct call_target target;

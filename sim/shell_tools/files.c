@@ -21,14 +21,14 @@ static unsigned size_add(struct text *text, unsigned width, uint64_t bytes, bool
 enum content { NO_FILES, DATA_FILES, LOGS, REDIS_LOG, REDIS_CONF };
 struct directory {
     enum content content;
-    const char *folders; /* Names separated by spaces. */
+    const char *folders; /* Entries that always exist, separated by spaces. */
     bool dots;           /* Whether to list . and .. */
 };
 
 /* A directory entry. */
 struct listed {
     uint32_t position; /* Position from 1, or 0 for no entry. */
-    uint32_t source;   /* The component or file, or 0 for a name from `folders`. */
+    uint32_t source;   /* The component or file, or 0 for a name from `fixed_names`. */
     char name[NAME_BYTES + 48];
     uint64_t bytes, modified_ns;
     const char *mode; /* Mode, links and owners, or NULL for the defaults. */
@@ -113,7 +113,7 @@ static bool directory_next_entry(const struct shell_run *run, const struct direc
     }
     while (directory->content == LOGS &&
            (file->source = component_next(world, file->source, KIND_NONE)) != 0)
-        /* The log of this Redis is in redis/. */
+        /* The log of this Redis is in the subdirectory redis. */
         if (is_process_on_machine(world, file->source, run->machine) &&
             file->source != shell_service(world, run->machine, "redis")) {
             SAY(&TEXT(file->name), "{}.log", W(component_at(world, file->source)->name));
@@ -258,7 +258,7 @@ uint32_t shell_service(const struct world *world, uint32_t machine, const char *
     return 0;
 }
 
-/* Appends the contents of a file. Nothing is appended unless the result is FILE_ADDED. */
+/* Appends the contents of a file. Nothing is appended unless the result is FILE_FOUND. */
 static enum found content_add(const struct shell_run *run, const char *path)
 {
     const char *base = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;

@@ -57,8 +57,8 @@ struct shell_options {
     unsigned count;
 };
 
-/* Parses options like getopt_long(3). `letters` looks like "vm:", and `longs` like "verbose=v
- * max-time=m". Returns false for an unknown option or a missing value. */
+/* Parses options like getopt_long(3). `letters` looks like "vm:", and `long_options` like
+ * "verbose=v max-time=m". Returns false for an unknown option or a missing value. */
 bool shell_options_read(const struct command *words, const char *letters, const char *longs,
                         struct shell_options *options);
 /* Parses a decimal number of at most `max_value`. A NULL word succeeds and leaves *number
@@ -150,7 +150,7 @@ static inline uint64_t shell_memory_tenths(const struct shell_run *run,
 uint64_t shell_log_add(const struct world *world, uint32_t id, struct text *text,
                        uint64_t *modified_ns);
 uint32_t shell_pid_at(const struct world *world, uint32_t id, uint64_t time_ns);
-/* Returns whether `words` contains any of the alternatives in `list`, such as "a|b c". */
+/* Returns whether `text` contains any of the alternatives in `list`, such as "a|b c". */
 bool shell_has_any(const char *words, const char *list);
 void shell_boot_journal(const struct shell_run *run, uint64_t since_ns);
 
@@ -194,8 +194,7 @@ struct probe {
     uint64_t took_ns; /* Total time of the probe's operations so far. */
 };
 struct probe probe_begin(const struct shell_run *run);
-/* Simulates a round trip. Returns PROBE_OPEN and sets *round_ns, or returns why there is no
- * reply. */
+/* Simulates a round trip. Returns PROBE_OPEN and sets *rtt_ns, or returns why there is no reply. */
 enum probe_end probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint64_t *round_ns);
 /* Simulates connect(2) with a timeout of `max_wait_ns`. *listener is 0 for sshd and the
  * exporter. */
@@ -205,7 +204,8 @@ const char *probe_reason(enum probe_end end); /* Returns the text that strerror(
 
 /* --- request.c -------------------------------------------------------------------------------- */
 
-/* There is never a response, or the connection is closed without one. */
+/* Statuses for a request that never gets a response, and for one whose connection is closed
+ * without a response. */
 enum { STATUS_SILENT, STATUS_CLOSED };
 struct shell_answer {
     uint32_t status;
@@ -219,16 +219,16 @@ struct probe_request {
     unsigned hops;
     bool is_unknown_path;
 };
-/* Returns what the request gets on a connection from a machine to a component. */
+/* Returns the response to a request on a connection from a machine to a component. */
 struct shell_answer probe_http_request(struct probe_request *request, uint32_t from, uint32_t id);
 /* Connects to a component by its name, and replaces *to with the component that listens there. */
 enum probe_end probe_connect_to_component(struct probe *probe, uint32_t from, uint32_t *to,
                                           uint64_t max_wait_ns);
-/* Returns true if a wait that started at `began_ns` times out, and then sets the probe's time to
+/* Returns true if a wait that started at `start_ns` times out, and then sets the probe's time to
  * the deadline. */
 bool probe_times_out(struct probe *probe, bool silent, uint64_t began_ns, uint64_t max_wait_ns);
-uint64_t probe_limit_ns(uint64_t setting_ns); /* A timeout of 0 never expires. */
-/* Returns what the request gets from a route on this server (route.c). */
+uint64_t probe_limit_ns(uint64_t setting_ns); /* Returns TIME_NEVER for a setting of 0. */
+/* Returns the response of a route on this server (route.c). */
 struct shell_answer probe_route(struct probe_request *request, uint32_t server, uint32_t route);
 
 #endif

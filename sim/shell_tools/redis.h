@@ -5,7 +5,7 @@
 #include "sim/engine/world.h"
 
 /* Returns whether the component is a Redis server that would now reject a read, or a write if
- * `writes` is set. */
+ * `is_write` is set. */
 bool redis_refuses(const struct world *world, uint32_t id, bool writes);
 
 struct shell_run;

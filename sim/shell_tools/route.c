@@ -16,8 +16,7 @@
 #include "sim/shell_tools/redis.h"
 
 #define NO_RESPONSE                                                                                \
-    NAME_ERROR /* No step fails with this name, so it stands for an endless wait.                  \
-                */
+    NAME_ERROR /* No step fails with this name, so it stands for an endless wait. */
 
 struct dry_run {
     struct probe_request *request;

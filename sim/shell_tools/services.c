@@ -117,7 +117,7 @@ struct journal_filter {
     bool urgent; /* -p warning or higher. Everything that a service prints has priority info. */
 };
 
-/* Inserts an entry into `last`, which is sorted newest first and has room for max_lines + 1
+/* Inserts an entry into `newest`, which is sorted newest first and has room for max_lines + 1
  * entries. Returns the new count. */
 static size_t entry_keep(struct entry *last, size_t count, uint64_t max_lines, struct entry entry)
 {
@@ -128,7 +128,7 @@ static size_t entry_keep(struct entry *last, size_t count, uint64_t max_lines, s
     return count + (count < max_lines);
 }
 
-/* Appends the last lines of one component, or of all components on the machine if `only` is 0.
+/* Appends the last lines of one component, or of all components on the machine if `unit` is 0.
  * Returns their number. */
 static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t max_lines,
                           struct journal_filter journal_filter)
@@ -417,7 +417,7 @@ static void machine_status_add(const struct shell_run *run)
         }
 }
 
-/* `only` is the state to list, or NULL for no filter. */
+/* `state_filter` is the state to list, or NULL for no filter. */
 static void units_add(const struct shell_run *run, const char *only, bool all)
 {
     static const char *const subs[] = {"running", "auto-restart", "failed", "dead"};

@@ -8,7 +8,7 @@
 
 #define SOCKET_OF_POSTGRES "\"/var/run/postgresql/.s.PGSQL.5432\""
 
-/* Stored in `persons`, at the session's index. */
+/* Stored in the database's `admin_sessions`, at the session's index. */
 struct admin_session {
     uint32_t pid; /* 0 if the slot is free. */
     uint16_t type, table;

@@ -22,14 +22,14 @@ struct admin_session_request {
 };
 
 /* Logs in and sends the statement. Returns the session's pid, or 0 if the login or the statement
- * fails. `answer` receives what the client prints immediately. */
+ * fails. `output` receives what the client prints immediately. */
 uint32_t admin_session_begin(struct world *world, uint32_t id,
                              const struct admin_session_request *request, struct text *answer);
 /* Commits and ends the session, or cancels its statement if that is still waiting. Does nothing
  * if the session has already ended. */
 void admin_session_end(struct world *world, uint32_t id, uint32_t pid);
 
-/* Opens a session. On failure, returns 0 and appends the error of psql or mysql to `answer`. */
+/* Opens a session. On failure, returns 0 and appends the error of psql or mysql to `output`. */
 uint32_t admin_session_log_in(struct world *world, uint32_t id, struct text *answer);
 /* Appends a database error as psql or mysql prints it. */
 void admin_session_error_add(struct text *text, const struct world *world, uint32_t id,

@@ -1,4 +1,4 @@
-/* Generates the keys of inserts as MySQL does.  TRUTH db.auto-increment.* are the measurements. */
+/* Generates the keys of inserts as MySQL does. The measurements are TRUTH db.auto-increment.*. */
 #include "sim/sql/query.h"
 
 /* InnoDB's counter is a whole increment ahead of the last generated key, and a higher explicit key

@@ -36,7 +36,7 @@ struct restore_options {
     uint32_t machine;  /* The machine that has the backup, or 0 for any. */
     uint64_t until_ns; /* TIME_NEVER replays as far as possible. */
 };
-/* Starts a restore, now or once the database has started. `answer` receives the file and the
+/* Starts a restore, now or once the database has started. `output` receives the file and the
  * point in time that will be restored. Returns false if there is no complete backup. */
 bool backup_restore(struct world *world, uint32_t id, const struct restore_options *options,
                     struct text *answer);

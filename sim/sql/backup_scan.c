@@ -49,7 +49,7 @@ static struct tip extend_backup_with_archived_logs(const struct world *world,
     return tip;
 }
 
-/* The first `base` records are the backup's own, and the others come from the archive. */
+/* The first `base_count` records are the backup's own, and the others come from the archive. */
 static uint64_t count_restored_writes(const struct world *world, uint32_t member, struct tip tip,
                                       uint32_t base, struct loss_scan *scan)
 {

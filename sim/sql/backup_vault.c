@@ -1,7 +1,7 @@
 /*
  * Stores the log records that backups contain, once for the whole simulation, so a nightly dump
- * costs only the rows of its day. The records form branches (struct line). A branch continues from
- * a position of another branch, as a log does after a crash or a promotion.
+ * costs only the rows of its day. The records form branches. A branch continues from a position of
+ * another branch, as a log does after a crash or a promotion.
  */
 #include "sim/sql/replica_state.h"
 

@@ -61,7 +61,8 @@ uint64_t count_matching_rows(const struct row_view *view, const struct sql_expre
     return count + (number_matches(where, table->initial_value) ? unchanged : 0);
 }
 
-/* Returns -1, 0 or 1: what the row adds to the count in this view, less its committed share. */
+/* Returns the row's contribution to the count in this view minus its committed contribution: -1,
+ * 0 or 1. */
 static int64_t view_correction(const struct statement *st, const struct row_view *view,
                                uint32_t index)
 {

@@ -35,7 +35,7 @@ static struct locker *search_add(const struct lock_set *set, struct locker *last
 
 /* A session in a lock queue ultimately waits for the lock's holders. Follows those edges from
  * `start`, breadth first. Returns the session that closes the cycle by waiting for `start`, or 0
- * if there is no cycle. The `from` links lead from that session back to `start`. */
+ * if there is no cycle. The `predecessor` links lead from that session back to `start`. */
 uint32_t deadlock_find_cycle(const struct lock_set *set, uint32_t start)
 {
     struct locker *last = locker_at(set, start);

@@ -189,7 +189,8 @@ static bool is_separated(const struct statement *st, struct row_id row, int64_t 
     return false;
 }
 
-/* The delete of a parent without children has locked the gap in which they would be. */
+/* Waits if another transaction has locked the gap for this entry, as the delete of a parent
+ * without children does. Returns false if the statement has to wait. */
 static bool entry_insert(const struct statement *st, struct row_id row, int64_t value)
 {
     const struct lock_set set = lock_set_of(st->world, st->id);

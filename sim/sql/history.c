@@ -123,7 +123,8 @@ uint64_t history_resend(struct world *world, uint32_t host, uint32_t message, ui
 {
     struct history_message *sent = history_message_at(world, message);
     sent->resends++;
-    /* Without a client in `who`, the delivery ledger does not count this transmission. */
+    /* The message names no sending client, so the delivery ledger does not count this
+     * transmission. */
     *text = (struct message){
         .bytes = sent->frame_bytes,
         .type = WS_TEXT,

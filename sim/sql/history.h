@@ -6,7 +6,7 @@
  * resend, has its own `number`, which the history maps to the message and to the ID that it was
  * broadcast under. Frames and buses therefore need no extra fields.
  *
- * A seat is the number of a chat user, and `host` is the client component that numbers the seats
+ * `user` is the number of a chat user, and `host` is the client component that numbers the users
  * and messages (room_view_host). Rooms and messages are indexes from 1, and 0 means none or that
  * the region is full.
  */
@@ -50,7 +50,7 @@ struct history_gap history_gap_of(const struct world *world, uint32_t host, uint
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-/* Returns the room of a seat.  A change of `room_size` starts new rooms with empty histories. */
+/* Returns the room of a user. A change of `room_size` starts new rooms with empty histories. */
 uint32_t history_seat_room(struct world *world, uint32_t host, uint32_t room_size, uint32_t seat);
 /* Records the first transmission, a WS_TEXT, and gives the message its `id`. */
 uint32_t history_send(struct world *world, uint32_t host, uint32_t room, uint32_t seat,
@@ -65,7 +65,8 @@ uint32_t history_room_of(const struct world *world, uint32_t message);
 uint32_t history_message(const struct world *world, uint32_t host_key, uint64_t number);
 /* Returns the message's `id` for routes (sim/ledger/requests.h). */
 uint32_t history_request(const struct world *world, uint32_t message);
-/* Returns a new `id` for routes, with the room's number as `key` and the seat as `user`. */
+/* Returns a new `id` for routes, with the room's number as `key` and the user's number as
+ * `user`. */
 uint32_t history_new_request(struct world *world, uint32_t room, uint32_t seat);
 /* From now on, this transmission is delivered under the ID of its message's newest row. */
 void history_broadcast(struct world *world, uint32_t host_key, uint64_t number);
@@ -76,7 +77,8 @@ struct history_page {
     uint32_t count;
     uint32_t ids[HISTORY_PAGE_MAX];
 };
-/* Lists up to `max` stored messages above the ID `after`, without deleted and lost rows. */
+/* Lists up to `max_messages` stored messages above the ID `after`, without deleted and lost
+ * rows. */
 void history_page_read(struct world *world, uint32_t room, uint32_t after, uint32_t max,
                        struct history_page *page);
 
@@ -89,7 +91,7 @@ bool history_receive_live(struct world *world, uint32_t host, uint32_t seat,
  * addressed to the recipient and had not been shown yet. */
 bool history_receive_stored(struct world *world, uint32_t room, uint32_t seat, uint32_t id,
                             uint64_t *sent_ns);
-/* A page has covered the IDs above `after`, up to and including `until`. */
+/* Records that a page has covered the IDs above `after`, up to and including `last_id`. */
 void history_close_gap(struct world *world, uint32_t room, uint32_t seat, uint32_t after,
                        uint32_t until);
 

@@ -28,7 +28,7 @@ struct history_transmission {
 struct history_room {
     uint32_t host_key, number, first_seat, unused;
     struct vector rows;    /* By ID minus 1. */
-    struct vector readers; /* By seat minus first_seat. */
+    struct vector readers; /* Indexed by user minus first_user. */
 };
 
 struct history_row {
@@ -47,7 +47,7 @@ struct history_message {
     uint32_t last_id, rows;           /* Its newest row, and how many it has ever had. */
     uint32_t scan, found, last_found; /* The rows that this scan has found, and the last ID. */
     uint32_t unsettled;               /* Recipients that are not RECEIPT_DELIVERED. */
-    ref receipts;                     /* Two bits per recipient; freed when none is unsettled. */
+    ref receipts;                     /* Two bits per recipient; freed when `undelivered` reaches 0. */
     uint32_t last_event;
 };
 

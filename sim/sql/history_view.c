@@ -71,7 +71,7 @@ static void unstored_list(const struct world *world, uint32_t room, struct listi
     }
 }
 
-/* Returns HISTORY_MARKS if the seat has no mark in this entry. */
+/* Returns HISTORY_MARKS if the user has no mark in this entry. */
 static enum history_mark mark_of(const struct world *world, uint32_t host,
                                  const struct listing *list, uint32_t at, uint32_t seat)
 {

@@ -20,8 +20,8 @@ enum history_mark {
 struct history_entry {
     uint32_t id;    /* The message ID, or 0 if it never had a row. */
     bool is_stored; /* False also if the row was deleted or lost. */
-    /* A bit for each seat.  A seat has no mark if it joined later, or if it was shown the message
-     * only under another ID. */
+    /* A bit for each user. A user has no mark if they joined later, or if they were shown the
+     * message only under another ID. */
     uint64_t seats[HISTORY_MARKS];
 };
 
@@ -29,10 +29,10 @@ struct history_view {
     uint32_t database; /* The database with the history table, or 0 if there is no history. */
     uint32_t count;
     struct history_entry entries[HISTORY_VIEW_ENTRIES]; /* In the order of their IDs. */
-    uint32_t highest[HISTORY_VIEW_SEATS];               /* The highest ID of each seat. */
+    uint32_t highest[HISTORY_VIEW_SEATS];               /* The highest ID that each user has received. */
 };
 
-/* `host` is the client that numbers the seats, or 0. */
+/* `host` is the client that numbers the users, or 0. */
 void history_view_take(const struct world *world, uint32_t host, struct history_view *view);
 
 /* Returns whether a committed row holds the message with this number of TRACE_MESSAGE_SENT. */

@@ -1,6 +1,6 @@
 /*
  * Internals of the lock manager. Each locked table or row is a lock_object, which has a list of
- * holders and a queue of waiters. A claim is one session's granted or pending lock, and a `thing`
+ * holders and a queue of waiters. A claim is one session's granted or pending lock, and an `object`
  * field is the index of a lock_object.
  */
 #ifndef SIM_SQL_LOCK_QUEUE_H
@@ -145,7 +145,7 @@ static inline bool claim_blocks(const struct claim *holder, const struct claim *
 uint32_t modes_awaited(const struct lock_set *set, const struct claim *wanted);
 
 enum claim_state { CLAIM_HELD, CLAIM_FITS, CLAIM_BLOCKED };
-/* Fills in the claim for a lock in a declared table, whose `thing` is 0 if nothing is locked. */
+/* Fills in the claim for a lock in a declared table. Its `object` is 0 if nothing is locked. */
 enum claim_state claim_prepare(const struct lock_set *set, uint32_t session,
                                const struct lock_target *target, enum lock_mode mode,
                                struct claim *claim);
@@ -158,7 +158,8 @@ void claim_insert(const struct lock_set *set, struct claim_list *list, uint32_t 
 void claim_remove(const struct lock_set *set, struct claim_list *list, uint32_t claim);
 
 /* Lists the sessions that block a waiting session, as pg_blocking_pids does: the holders and the
- * earlier waiters whose modes conflict. Stores at most `room` sessions and returns their number. */
+ * earlier waiters whose modes conflict. Stores at most `capacity` sessions and returns their
+ * number. */
 uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *sessions,
                        uint32_t room);
 

@@ -30,7 +30,7 @@ static bool is_upgraded(const struct lock_set *set, uint32_t claim)
            (locker->wanted != 0 ? locker->wanted : locker->tables) != claim;
 }
 
-/* Fills in at most `room` parties, and returns their total number. */
+/* Fills in at most `capacity` parties, and returns their total number. */
 static uint32_t parties_read(const struct lock_set *set, uint32_t claim, struct lock_party *parties,
                              uint32_t room)
 {

@@ -90,11 +90,11 @@ enum lock_end {
 struct locks {
     struct vector lockers; /* Indexed by session. */
     struct rows things, claims;
-    ref buckets; /* uint32_t indexes into `things`, hashed by table and key. */
+    ref buckets; /* uint32_t indexes into `objects`, hashed by table and key. */
     uint32_t bucket_count, thing_count;
     uint32_t scans;               /* How many tables have locks of a full scan. */
     uint32_t search;              /* Number of deadlock searches so far. */
-    uint64_t turns;               /* Source of the unique numbers in locker.turn. */
+    uint64_t turns;               /* Source of the unique numbers in locker.wait_id. */
     uint64_t waiting;             /* Sessions that are waiting now. */
     uint64_t deadlocks, timeouts; /* Cumulative counts. */
     uint64_t row_waiting, row_waits, row_wait_ns;
@@ -120,7 +120,7 @@ void lock_drop(struct world *world, uint32_t id, uint32_t session, const struct 
 uint32_t locks_holder(const struct world *world, uint32_t id, uint32_t session);
 
 /* A named lock outlasts locks_release, and must be dropped as often as it was taken. Without
- * `waits`, a false result means that the session has given up. */
+ * `may_wait`, a false result means that the session has given up. */
 bool lock_named(struct world *world, uint32_t id, uint32_t session, uint32_t name, uint64_t key,
                 bool waits);
 /* Returns false if the session does not hold the lock. */

@@ -3,8 +3,8 @@
  * changes.
  *
  * A statement that has to wait is resumed at the same row and requests its locks again, so every
- * step before a change must be repeatable. TRUTH races.step.* are the measurements behind the
- * rules.
+ * step before a change must be repeatable. The rules are based on the measurements in TRUTH
+ * races.step.*.
  */
 #include "sim/sql/query_state.h"
 

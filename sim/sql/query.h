@@ -56,7 +56,7 @@ struct transaction {
     uint32_t query_bytes;
     uint32_t undo_mark, change_mark;
     uint32_t item;         /* The index of the key in the query's list. */
-    uint16_t started, hit; /* `hit` is set once that key has a row. */
+    uint16_t started, hit; /* `found_row` is set once that key has a row. */
     uint32_t checked;      /* The changes before this one satisfy their foreign keys. */
     uint8_t awaited_mode;  /* The mode of `awaited`; 0 if the statement has not waited. */
     uint8_t only_awaits;   /* The statement releases that lock as soon as it is granted. */

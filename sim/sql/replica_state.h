@@ -10,7 +10,7 @@
 #define NO_LOCK_TIMEOUT_NS (365 * 86400 * SECOND_NS)
 #define COPY_HEADER_BYTES  1024u /* Size of a backup in addition to its rows. */
 
-/* Identifies the first `count` records of a log, as stored in branch `line` of the vault
+/* Identifies the first `count` records of a log, as stored in a branch of the vault
  * (backup_vault.c). */
 struct tip {
     uint32_t line, count;
@@ -43,7 +43,7 @@ struct copy_start {
     uint32_t count, anew;
 };
 
-/* In each event, u64[3] is the `era` in which it was scheduled. */
+/* In each event, u64[3] is the `generation` in which it was scheduled. */
 enum copy_event {
     COPY_EVENT_TICK = COPY_EVENTS,
     COPY_EVENT_CONNECT,
@@ -124,7 +124,7 @@ struct relay {
 
 struct sync_replication_waits {
     uint32_t wanted, any;    /* From synchronous_standby_names. */
-    uint32_t confirmed[3];   /* Indexed like sender.has. */
+    uint32_t confirmed[3];   /* Indexed like sender.positions. */
     uint32_t alone;          /* 1 if semi-sync has timed out and fallen back to asynchronous. */
     uint32_t oldest, unused; /* The first commit that is waiting for semi-sync. */
     uint64_t oldest_ns;      /* When that commit began to wait. */
@@ -213,7 +213,7 @@ event_id copy_after(struct world *world, uint32_t id, uint64_t delay_ns, enum co
 void copy_work(struct world *world, uint32_t id, uint64_t cost_ns, enum copy_event what,
                uint64_t number);
 /* Logs the PostgreSQL or the MySQL message, whichever applies. NULL logs nothing, and {0} is
- * replaced by `what`. */
+ * replaced by `argument`. */
 void copy_log(struct world *world, uint32_t id, const char *postgres, const char *mysql,
               const char *what);
 struct message copy_message(enum copy_type type, uint32_t bytes);

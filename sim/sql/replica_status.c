@@ -13,7 +13,7 @@ uint32_t replication_replicas(const struct world *world, uint32_t id)
     return count;
 }
 
-/* Returns the size and age of the records after position `has`, up to `end`. */
+/* Returns the size and age of the records after `position`, up to `end`. */
 static struct replication_lag lag_after_position(const struct world *world, const struct sql *db,
                                                  uint32_t has, uint32_t end)
 {

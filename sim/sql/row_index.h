@@ -26,7 +26,7 @@ struct row_node {
      * snapshot does not see it, but the simulator needs the change to count lost updates. */
     uint8_t unchanged;
     /* These cover the subtree. */
-    uint32_t newest; /* The greatest `appeared`, or UINT32_MAX if a row is in doubt. */
+    uint32_t newest; /* The greatest `existence_order`, or UINT32_MAX if a row is in doubt. */
     int32_t growth;  /* Committed rows minus initial rows. */
     /* The smallest value that has a version, in the binary tree in which node i is above the nodes
      * 2i and 2i + 1. Node 1 therefore covers all of them. */

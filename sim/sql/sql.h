@@ -1,9 +1,9 @@
 /*
  * The state of an SQL database process, and the functions that the files of sim/sql share.
  *
- * Every committed change is a record in the database's log. A position (`place` in the code) counts
- * records from 1, and an LSN counts their bytes. A replicated record has the same position and LSN
- * in every database that has it.
+ * Every committed change is a record in the database's log. A position counts records from 1, and
+ * an LSN counts their bytes. A replicated record has the same position and LSN in every database
+ * that has it.
  */
 #ifndef SIM_SQL_SQL_H
 #define SIM_SQL_SQL_H
@@ -147,7 +147,7 @@ struct sql_log {
     uint32_t lacked_room; /* 1 if the process exited because it could not create a segment. */
     uint32_t decided;  /* MySQL: the binary log is as durable as sync_binlog requires up to here. */
     uint32_t replayed; /* On a standby, records are visible up to here. */
-    /* `decided` as recorded in the redo log: written, being synced and synced. */
+    /* `binlog_committed` as recorded in the redo log: written, being synced and synced. */
     uint32_t marked[3];
     /* The last position of the commit group that is being written to the binary log. */
     uint32_t group;
@@ -213,7 +213,8 @@ struct sql_session {
     uint8_t dumps;       /* The session only holds the locks of a dump (backup_locks.c). */
     uint8_t closing;     /* 1 if no more requests will arrive. */
     uint8_t released;    /* 1 if its commit is visible and its locks are released. */
-    uint8_t ends, fatal; /* The session ends, with the error `fatal`, once its commit is on disk. */
+    /* If `pending_end` is set, the session ends with `fatal_error` once its commit is on disk. */
+    uint8_t ends, fatal;
     uint8_t applier;     /* Replication uses this session, which has no connection or timeouts. */
     uint8_t lock_logged; /* The WAL records that this session holds locked_table. */
     uint16_t locked_table;
@@ -237,7 +238,7 @@ enum sql_phase {
     SQL_BOOTS,
     SQL_RECOVERS,
     SQL_UP,
-    SQL_SHUT,   /* Running, but refusing sessions (sql_shut). */
+    SQL_SHUT,   /* Running, but refusing sessions (sql_refuse_sessions). */
     SQL_DRAINS, /* In a smart shutdown. */
     SQL_ENDS    /* Writing the shutdown checkpoint. */
 };
@@ -323,7 +324,7 @@ static inline bool sql_serves(const struct sql *db)
 
 /* --- For admin commands ----------------------------------------------------------------------- */
 
-/* Opens an administrator's session without a socket. On failure, returns 0 and sets *why. */
+/* Opens an administrator's session without a socket. On failure, returns 0 and sets *error. */
 uint32_t sql_session_open(struct world *world, uint32_t id, uint32_t person, enum sql_error *why);
 /* Sends a statement to an idle session. The response goes to admin_session_handle_response,
  * possibly before this returns. So does an error with SQL_FATAL, after which the session no
@@ -385,7 +386,8 @@ struct sql_record sql_source_record(const struct world *world, const struct sql 
                                     uint32_t source_place);
 /* Calls replication_confirms again for the waiting commits. */
 void sql_commits_confirm(struct world *world, uint32_t id);
-/* Ends all sessions and refuses new ones until sql_open. Neither function notifies replication. */
+/* sql_refuse_sessions ends all sessions and refuses new ones until sql_accept_sessions. Neither
+ * function notifies replication. */
 void sql_shut(struct world *world, uint32_t id);
 void sql_open(struct world *world, uint32_t id);
 
@@ -393,7 +395,7 @@ void sql_open(struct world *world, uint32_t id);
 
 void sql_disk_gone(struct world *world, uint32_t machine);
 
-/* The books (sql_ledger.c) record what became of each write, by ledger member. */
+/* sql_ledger.c records what became of each write, by ledger member. */
 extern const struct ledger_keeper sql_keeper;
 /* Returns 0 if the database was removed. */
 uint32_t books_component(const struct world *world, uint32_t member);

@@ -10,7 +10,7 @@
 #define RECORD_BYTES 60u  /* Log overhead of a record, so a small row takes 160 bytes. */
 #define ROW_BYTES    100u /* Response size of a row that was never changed. */
 
-enum { SESSION_ENDS_LATER = 1, SESSION_ENDS_NOW }; /* Values of a session's `ends`. */
+enum { SESSION_ENDS_LATER = 1, SESSION_ENDS_NOW }; /* Values of a session's `pending_end`. */
 
 static inline bool is_postgres(const struct sql *db)
 {
@@ -52,7 +52,8 @@ void throughput_count(const struct world *world, struct sql *db);
 
 void books_open(struct world *world, uint32_t id);
 void books_close(struct world *world, uint32_t id);
-/* Registers a record that was just appended to the log. `own` means that it was committed here. */
+/* Registers a record that was just appended to the log. `is_local` means that it was committed
+ * here. */
 void books_add(struct world *world, struct sql *db, uint32_t place, bool own);
 void books_lose(struct world *world, struct sql *db, uint32_t place, enum ledger_cause cause);
 void books_regain(struct world *world, struct sql *db, uint32_t place);
@@ -63,7 +64,7 @@ uint64_t books_acked_after(const struct world *world, const struct sql *db, uint
 /* --- sql_tables.c ----------------------------------------------------------------------------- */
 
 void tables_show(struct world *world, uint32_t id, uint32_t place);
-/* Hide the newest record first. */
+/* Records must be reverted from the newest to the oldest. */
 void tables_hide(struct world *world, uint32_t id, uint32_t place);
 /* Returns the position of the row's last visible change, or 0 if it was never changed. */
 uint32_t tables_version(const struct world *world, const struct sql *db, uint32_t table,
@@ -94,7 +95,7 @@ void files_remove_before(struct world *world, const struct sql *db, struct sql_f
 /* Marks the existing files as durable, and makes the next write go to a new file at the end of
  * the log. */
 void files_start_new_segment(struct world *world, uint32_t id, struct sql_files *files);
-/* Preallocates the log's space, and checks that `more` further bytes are available. */
+/* Preallocates the log's space, and checks that `extra_bytes` further bytes are available. */
 enum file_error files_reserve(struct world *world, uint32_t id, uint64_t more);
 uint64_t files_bytes(const struct world *world, const struct sql_files *files);
 static inline struct sql_segment *segment_at(const struct world *world,
@@ -111,7 +112,7 @@ void log_append(struct world *world, uint32_t id, const struct sql_record *recor
 void log_turn(struct world *world, uint32_t id);
 void log_synced(struct world *world, uint32_t id, const struct payload *payload);
 void log_writer(struct world *world, uint32_t id);
-/* Returns how many records would survive a kill or, with `power`, a power cut. */
+/* Returns how many records would survive a kill or, with `is_power_cut`, a power cut. */
 uint32_t log_surviving_records(const struct world *world, const struct sql *db, bool power);
 void log_changed(struct world *world, uint32_t id); /* Parameters were set. */
 /* Starts a new binary log after the last record. */

@@ -1,9 +1,9 @@
 /*
  * Reports a database's writes to the ledger: the log position of each write, or why it was lost.
  *
- * This information (struct book) outlives its database. The number of acknowledged writes after a
- * position can be requested at any time, so the records carry the sums of a Fenwick tree, which
- * grows and is truncated with the log.
+ * This information (struct member_ledger) outlives its database. The number of acknowledged writes
+ * after a position can be requested at any time, so the records carry the sums of a Fenwick tree,
+ * which grows and is truncated with the log.
  */
 #include "sim/sql/backup.h"
 #include "sim/sql/query.h"

@@ -53,7 +53,7 @@ static uint32_t log_common_prefix(const struct world *world, const struct sql *a
     return low;
 }
 
-/* Counts the acknowledged commits after position `kept` that no surviving replica has. */
+/* Counts the acknowledged commits after position `surviving` that no surviving replica has. */
 static bool at_risk(struct world *world, uint32_t id, uint32_t kept, bool whole_machine,
                     struct value *value)
 {

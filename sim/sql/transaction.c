@@ -131,7 +131,7 @@ void transaction_change(struct world *world, uint32_t id, uint32_t session,
     pending_set(world, table, node, session, &s->changes, s->changes.count);
 }
 
-/* Without `restores`, the rows are left with no uncommitted change at all. */
+/* Without `restore_previous`, the rows are left with no uncommitted change at all. */
 static void undo_to(struct world *world, uint32_t id, uint32_t session, uint32_t mark,
                     bool restores)
 {

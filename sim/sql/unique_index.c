@@ -89,8 +89,8 @@ bool unique_index_lock_row(const struct statement *st, const struct lock_target 
     const bool locks_entry = is_read_through_unique_index(st->query);
     const struct claim *holder =
         locks_entry || st->mode != LOCK_ROW ? NULL : find_sole_other_holder(st, row);
-    /* The two locks do not conflict in InnoDB, but one object cannot hold both, so the weaker goes.
-     */
+    /* The two locks do not conflict in InnoDB, but one object cannot hold both, so the weaker
+     * one is dropped. */
     if (holder != NULL && holder->mode == LOCK_SHARED && holder->indexes == LOCKED_UNIQUE)
         lock_drop(st->world, st->id, holder->session, row, LOCK_SHARED);
     if (!query_lock(st, *row, st->mode))

@@ -77,7 +77,7 @@ static const char *names_in(const struct world *world, uint32_t id, const char *
     return !is_text ? "" : parameter_text(world, id, (unsigned)row);
 }
 
-/* Whether any of the names, or a backend behind it, is of one of these kinds. */
+/* Returns whether any of the names, or a backend behind it, is of one of these kinds. */
 static bool leads_to_kind(const struct world *world, const char *names, const char *kinds)
 {
     char name[NAME_BYTES];
@@ -117,7 +117,7 @@ static bool is_named_by(const struct world *world, const char *parameter, uint32
     return false;
 }
 
-/* Whether a client, server, worker or balancer sends requests directly to the target. */
+/* Returns whether a client, server, worker or balancer sends requests directly to the target. */
 static bool is_called(const struct world *world, uint32_t target, bool by_balancers)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
@@ -151,7 +151,8 @@ static bool replicas_have_binlogs(const struct world *world, uint32_t primary)
     return true;
 }
 
-/* Whether a route of this process has a step that leaves it, to one of `kinds` if it is given. */
+/* Returns whether a route of this process has a step that calls another component, of one of
+ * `kinds` if that is given. */
 static bool routes_call(const struct world *world, uint32_t id, const char *kinds)
 {
     struct route_targets targets;
@@ -162,7 +163,7 @@ static bool routes_call(const struct world *world, uint32_t id, const char *kind
     return false;
 }
 
-/* Whether a server that the client can reach answers catch-up requests. */
+/* Returns whether a server that the client can reach responds to catch-up requests. */
 static bool serves_history(const struct world *world, uint32_t client)
 {
     uint32_t to = component_find(world, names_in(world, client, "to"));

@@ -6,8 +6,7 @@
 
 #define WARNING_BYTES 640
 #define SETTING_TENANT                                                                             \
-    (PARAMETERS_MOST - 3)                    /* Planned only: a machine gets a server or worker.   \
-                                              */
+    (PARAMETERS_MOST - 3)                    /* Planned only: a machine gets a server or worker. */
 #define SETTING_RELAY  (PARAMETERS_MOST - 2) /* Planned only: some server gets subscribe=. */
 #define SETTING_DEPLOY (PARAMETERS_MOST - 1) /* Rules name the command `deploy` like a setting. */
 
@@ -22,12 +21,14 @@ struct subject {
     bool history_planned;          /* A later command gives a server history= or history_route=. */
 };
 
-/* Tries the rules from *rule on, starting at 0.  If one is violated, it writes the warning and the
- * given parameter that is to blame, moves *rule past that rule, and returns true. */
+/* Tries the rules from *index on, starting at 0. If one is violated, this writes the warning,
+ * sets *parameter to the parameter that caused it, moves *index past that rule, and returns
+ * true. */
 bool warning_next(struct subject *subject, unsigned *index, unsigned *parameter, struct text *text,
                   enum language language);
 
-/* Finds the setting, if any, that must be judged again when other components are rewired. */
+/* Finds the setting, if any, that must be checked again when the connections between other
+ * components change. */
 bool warning_wired_setting(const struct world *world, uint32_t id, uint32_t *parameter);
 
 /* Reads a metric for the user.  Unlike metric_read, it has no value instead of 0 if the metric

@@ -42,7 +42,7 @@ void listeners_create(struct world *world, uint32_t id)
 /* --- buffered records ------------------------------------------------------------------------- */
 
 /* Removes a partition's first buffered record. A partition's buffered records are contiguous,
- * and a removed record is marked with `place` 0. */
+ * and a removed record is marked with `partition` 0. */
 static struct reader_record buffer_pop(const struct world *world, struct reader *r, uint32_t place)
 {
     struct reader_record *row =

@@ -180,7 +180,7 @@ void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct 
             continue;
         const uint32_t *records = (const uint32_t *)(const void *)(fetched_part + 1);
         struct reader_part *part = reader_part(world, r, fetched_part->place);
-        /* The partition keeps its source broker, so `asked` stays valid. */
+        /* The partition keeps its source broker, so `in_flight` stays valid. */
         partition_buffer_records(world, id, fetched_part, records);
         if (fetched_part->count == 0 ||
             fetcher_part(world, &r->fetcher, fetched_part->place)->buffered == 0)

@@ -2,8 +2,8 @@
  * A read-only view of a RabbitMQ queue: which messages are waiting, which worker holds each one,
  * and which were requeued.
  *
- * `queue` is any broker that stores the queue or belongs to its cluster. `home` is the broker that
- * delivers its messages.
+ * `queue` is any broker that stores the queue or belongs to its cluster. `leader` is the broker
+ * that delivers its messages.
  */
 #ifndef SIM_WORKER_QUEUE_VIEW_H
 #define SIM_WORKER_QUEUE_VIEW_H
@@ -26,12 +26,12 @@ struct queue_message {
     bool acked; /* Its worker acked it before finishing, so only that worker still has it. */
 };
 /* Lists the first ready messages in queue order, and returns the number of rows. Each row covers
- * `each` messages: it has the first one's write, and `again` is set if any of them was
+ * `per_row` messages: it has the first one's write, and `redelivered` is set if any of them was
  * redelivered. */
 uint32_t queue_read_ready_messages(const struct world *world, uint32_t home, uint32_t each,
                                    struct queue_message *rows, uint32_t max);
 /* Lists a worker's messages in processing order. Returns their total number, which may exceed
- * `max`. */
+ * `capacity`. */
 uint32_t queue_read_worker_messages(const struct world *world, uint32_t worker,
                                     struct queue_message *rows, uint32_t max);
 

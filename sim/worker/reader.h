@@ -67,7 +67,7 @@ struct reader {
     struct vector listeners; /* It is empty if all threads share the records of one poll. */
     struct vector failed;    /* struct failed_record */
     uint64_t polled_ns, beat_ns, commit_ns, join_ns;
-    uint64_t recommit; /* 1: the next auto-commit includes the offsets that have not changed */
+    uint64_t recommit; /* 1 if the next auto-commit includes the offsets that have not changed. */
     struct fetcher fetcher;
     struct partition_set undone;      /* Partitions whose `polled` and `done` may differ. */
     struct partition_set uncommitted; /* Partitions whose `done` and `committed` may differ. */

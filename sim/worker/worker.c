@@ -400,7 +400,8 @@ static void worker_removed(struct world *world, uint32_t id)
     calls_removed(world, id);
 }
 
-/* Its brokers, and then the target of `calls=` with its standbys, unless a route replaces it. */
+/* Returns target `i` of the worker: its brokers, and then the target of `calls=` with its
+ * standbys, unless a route replaces it. */
 static uint32_t parameters_lead_to(const struct world *world, uint32_t id, uint32_t i)
 {
     const char *from = parameter_text(world, id, WORKER_FROM);

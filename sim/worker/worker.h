@@ -214,7 +214,7 @@ uint32_t worker_threads(const struct world *world, uint32_t id);
 /* Returns how many listener threads the settings ask for with the current partitions. */
 uint32_t listeners_wanted(const struct world *world, uint32_t id);
 void listeners_create(struct world *world, uint32_t id);
-/* Each idle thread marks its last poll for the next commit, and polls again if `may_take`. */
+/* Each idle thread marks its last poll for the next commit, and polls again if `may_poll`. */
 void listeners_poll(struct world *world, uint32_t id, bool may_take);
 /* With commit=batch, commits the records that a failed task's thread processed before that task. */
 void listener_commit_processed(struct world *world, uint32_t id, uint32_t task);
@@ -225,7 +225,7 @@ void listener_seek(struct world *world, uint32_t id, uint32_t task, bool repeats
 
 /* Returns how many RabbitMQ consumers `concurrency` asks for, or 0 if it is not set. */
 uint32_t worker_get_configured_consumer_count(const struct world *world, uint32_t id);
-/* Creates the consumers anew, and gives them the tasks that the last connection has left. */
+/* Recreates the consumers, and gives them the tasks that remain from the last connection. */
 void consumers_reset(struct world *world, uint32_t id);
 void consumers_start_tasks(struct world *world, uint32_t id);
 void consumer_buffer_task(struct world *world, uint32_t id, uint32_t task);

@@ -1,6 +1,6 @@
 /*
- * Measures Explore in wall-clock time: how soon the picture moves after a setting changes, how soon
- * the table is complete, and what a whole live run costs.
+ * Measures Explore in wall-clock time: how soon the visualization moves after a setting changes,
+ * how soon the table is complete, and what a whole live run costs.
  */
 #include <unistd.h>
 

@@ -1,8 +1,9 @@
 /*
- * Any bytes are imported as they are, and as edits to a valid Compose file, Spring configuration
- * and Kubernetes manifest.  An import must either return a world or report an error.
+ * Fuzzes the importer. Each input is imported as it is, and as edits to a valid Compose file,
+ * Spring configuration or Kubernetes manifest. An import must either return a world or report an
+ * error.
  *
- * With FUZZER libFuzzer drives it.  Otherwise, main generates a fixed number of inputs.
+ * With FUZZER, libFuzzer drives the test. Otherwise, main generates a fixed number of inputs.
  */
 #include "lab/base/files/alloc.h"
 #include "lab/import/convert.h"

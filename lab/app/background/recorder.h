@@ -23,9 +23,9 @@ struct trial_snapshot {
 
 /* The recorder of one variant. */
 struct recorder {
-    /* In `live.look`, only the charts and tracks are kept up to date. */
+    /* In `live.current`, only the charts and tracks are kept up to date. */
     struct trial_snapshot live;
-    uint64_t fault_ns; /* When `live.before` was taken. */
+    uint64_t fault_ns; /* When `live.pre_fault` was taken. */
 };
 
 /* The recorder must be closed before the session is. */
@@ -38,7 +38,7 @@ void recorder_on_trace_record(struct recorder *recorder, struct world *world,
 /* Replaces *snapshot, which may be NULL, with the present state of the variant. */
 void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder *recorder,
                          struct session *session, uint32_t variant);
-/* Makes the stage show the snapshot, in place of the model's session. */
+/* Makes the frame show the snapshot instead of the model's session. */
 struct frame_context;
 void trial_snapshot_show(const struct trial_snapshot *snapshot, struct frame_context *frame);
 void trial_snapshot_free(struct trial_snapshot *snapshot); /* Accepts NULL. */

@@ -32,7 +32,8 @@ struct trial_worker {
     struct session *session;
     struct error skipped; /* Why a scheduled command had no effect; `id` is NULL if all had one. */
     struct recorder *recorders[VARIANTS_MAX];      /* NULL once the variant's picture is frozen. */
-    struct status_history histories[VARIANTS_MAX]; /* They take over from the recorders. */
+    /* Each is used once its variant's recorder has been closed. */
+    struct status_history histories[VARIANTS_MAX];
 };
 
 /* Returns the options with which the owner opens `worker->session`. */

@@ -32,7 +32,7 @@ struct code_host {
     bool (*apply)(struct model *model, const struct plan *plan);
     void (*undo)(struct model *model);
     bool reruns;        /* An edit runs the scenario again from 0 s. */
-    bool has_no_faults; /* The host holds the requests itself, so `break` is not offered. */
+    bool has_no_faults; /* The host pauses the requests itself, so `break` is not offered. */
 };
 
 /* The host's screen lists these first, and no keys of its own unless the mode is CODE_BROWSING. */
@@ -51,7 +51,7 @@ struct code_subject {
 struct code_subject code_subject_of(const struct world *world, const struct code_editor *editor);
 struct code_subject code_subject(const struct model *model);
 
-/* Checks the route with its selected line at `place`, and fills in that definition. */
+/* Checks the route with its selected line moved to `new_index`, and fills in that definition. */
 bool code_preview_move(const struct code_subject *subject, uint32_t place,
                        struct route_definition *moved);
 /* Fills in what Enter would run now, which may be nothing. */

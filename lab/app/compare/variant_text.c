@@ -27,7 +27,7 @@ static const char *named_metric(const struct model *model)
     return asked ? asked : session_watched_name(model->session, 0);
 }
 
-/* Returns true for a store's metric or a client's write counter, in which case the comparison
+/* Returns true for a Redis metric or a client's write counter, in which case the comparison
  * shows the writes. */
 static bool is_write_metric(const struct look *look, const struct metric_name *name)
 {

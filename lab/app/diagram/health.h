@@ -18,7 +18,8 @@ enum health {
 };
 
 struct illness {
-    const struct part *part, *other; /* `other` is the unreachable component, for HEALTH_CUT. */
+    /* `other` is the unreachable component, for HEALTH_PARTITIONED. */
+    const struct part *part, *other;
     enum health health;
     uint64_t since_ns; /* 0 if unknown. */
 };
@@ -26,7 +27,7 @@ struct illness {
 #define HEALTH_PROBLEMS_MAX 64
 /* Lists all problems, newest first, and returns their number. */
 unsigned health_find(const struct model *model, struct illness problems[HEALTH_PROBLEMS_MAX]);
-/* Returns the health of a component on its own, which is never HEALTH_CUT. */
+/* Returns the health of a component on its own, which is never HEALTH_PARTITIONED. */
 enum health health_of(const struct look *look, const struct part *part);
 
 #endif

@@ -85,7 +85,8 @@ bool explore_parse_position(struct explore_position *position, const struct expe
         plan_drop_faults_after(&position->plan, position->plan.moment_ns);
     if (compared && (position->tab = plan_parse_control_name(experiment, compared, error)) < 0)
         return false;
-    /* A setting that is named but would have no effect brings the value that it depends on. */
+    /* If a named setting would have no effect, the setting that it depends on is changed as
+     * well. */
     const struct experiment_plan named = position->plan;
     for (int i = 0; i < experiment->control_count; i++)
         if (i == position->tab || bitset_contains(chosen, i))

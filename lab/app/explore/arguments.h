@@ -6,17 +6,18 @@
 
 #define EXPLORE_ORDER_WORD "order="
 
-/* Applies the words that choose a question or set a field, and returns the experiment for which
- * the other words are meant. Those go to `rest`. Returns NULL with the reason in `why`. */
+/* Applies the arguments that choose a question or set a field, and returns the experiment to
+ * which the other arguments apply. These are stored in `remaining`. On failure, returns NULL
+ * with the reason in `error_text`. */
 struct experiment *explore_apply_question_arguments(struct experiment *experiment,
                                                     const char *const *words, int *count,
                                                     const char **rest, enum language language,
                                                     struct text *why);
-/* Returns the field that a `NAME=VALUE` word names, or -1. */
+/* Returns the field that a `NAME=VALUE` argument names, or -1. */
 int explore_find_argument_field(const struct script_fields *fields, const char *word);
 
 /* Returns the set of controls that were changed only because another setting depends on them.
- * explore_parse_position() must have made the plan from these words. */
+ * explore_parse_position() must have built the plan from these arguments. */
 uint32_t explore_find_implied_settings(const struct experiment *experiment,
                                        const struct experiment_plan *plan, const char *const *words,
                                        int count);

@@ -16,7 +16,8 @@ const struct experiment_stop *explore_get_tour_stop(const struct explore *explor
     return plan_equals(explore->experiment, &stop->plan, &explore->position.plan) ? stop : NULL;
 }
 
-/* Returns what the tour has reached, or NULL if it no longer limits the screen. */
+/* Returns the items that the tour has revealed so far, or NULL if it no longer limits the
+ * screen. */
 static const struct experiment_mask *get_tour_visibility_mask(const struct explore *explore)
 {
     return explore_is_touring(explore) ? &explore->tour->stops[explore->position.stop].shown : NULL;

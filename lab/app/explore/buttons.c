@@ -4,9 +4,9 @@
 
 #define BUTTON_GAP 2
 
-/* --- What can happen now ---------------------------------------------------------------------- */
+/* --- Available actions ------------------------------------------------------------------------ */
 
-/* A key can come before the frame that shows the previous key's fault. */
+/* A key press can arrive before the frame that shows the previous key's fault. */
 static bool can_add_to_plan(const struct explore *explore, int action)
 {
     const struct player *player = &explore->player;
@@ -109,7 +109,7 @@ int explore_list_all_buttons(const struct model *model, uint32_t component,
     struct explore_step next = explore_get_next_step(explore);
     int actions[EXPLORE_BUTTONS], total = list_component_actions(explore, component, actions),
                                   count = 0;
-    if (explore_is_touring(explore) && !component) /* A stop has one button. */
+    if (explore_is_touring(explore) && !component) /* A tour stop has only the main button. */
         return 0;
     for (int i = 0; i < total; i++)
         if (component || explore_get_step_action(explore, next) != actions[i])

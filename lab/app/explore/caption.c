@@ -12,7 +12,7 @@
 
 struct caption_source {
     const struct explore *explore;
-    const struct explore_row *row; /* The selected one. */
+    const struct explore_row *row; /* The selected row. */
     int tab;                       /* The control whose rows a placeholder may name. */
     enum language language;
     bool lacks_figure;
@@ -174,7 +174,7 @@ static void append_first_figure(struct text *to, const struct caption_source *so
     }
 }
 
-/* --- The present ------------------------------------------------------------------------------ */
+/* --- While the run is in progress ------------------------------------------------------------- */
 
 void explore_make_running_caption(struct explore_caption *caption, const struct model *model)
 {
@@ -206,8 +206,8 @@ void explore_make_running_caption(struct explore_caption *caption, const struct 
 
 /* --- The result ------------------------------------------------------------------------------- */
 
-/* A headline was written for the moment at which its fault has settled, so that one stays for as
- * long as it is true. Only a line with `last=` can replace it later. */
+/* A headline is written for the moment at which its fault has settled, so the headline of that
+ * moment stays for as long as it is true. Only a line with `last=` can replace it later. */
 static const struct experiment_headline *find_result_headline(const struct caption_source *source,
                                                               bool has_fault)
 {
@@ -247,7 +247,8 @@ static bool make_result_caption(struct explore_caption *caption, struct caption_
         append_first_figure(&TEXT(caption->headline), &source);
         return !row->is_live;
     }
-    /* After several faults, an authored line explains and the generated sentence counts. */
+    /* After several faults, the authored line gives the explanation and the generated sentence
+     * gives the numbers. */
     if (has_text && headline->last_actions) {
         if (!caption->detail[0])
             append_own_cost(&TEXT(caption->detail), &source, latest);
@@ -268,7 +269,7 @@ static bool has_result_to_state(const struct explore *explore, const struct expl
     if (headline_find_latest_fault(&row->plan, &row->result) == EXPERIMENT_NONE &&
         !player->has_outcome)
         return true;
-    /* A tour's own conclusion follows, so another one would only flash by. */
+    /* The tour shows its own conclusion next, so another one would be visible only briefly. */
     return player->rows[0]->shown_outcome.is_concluded &&
            !(explore_get_tour_stop(explore) && explore_awaits_result(explore) &&
              row->plan.fault_count == explore->position.plan.fault_count);
@@ -283,7 +284,7 @@ static const struct experiment_stop *find_described_stop(const struct explore *e
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
     if (!stop || !row->is_live)
         return stop;
-    /* While the tour plays on to its next fault, the previous stop's words are still true. */
+    /* While the tour plays on to its next fault, the previous stop's text is still true. */
     if (row->plan.fault_count < stop->plan.fault_count) {
         if (stop == explore->tour->stops ||
             !plan_equals(explore->experiment, &row->plan, &stop[-1].plan))
@@ -294,12 +295,13 @@ static const struct experiment_stop *find_described_stop(const struct explore *e
     if (moment_ns == TIME_NEVER || explore->player.is_clip)
         moment_ns = row->result.ended_early_ns ? row->result.ended_early_ns
                                                : plan_get_end_ns(explore->experiment, &stop->plan);
-    /* A replay keeps the previous frame until it has gone back, and must not begin with its end. */
+    /* A replay keeps the previous frame until it has rewound, so it must not begin with its
+     * final caption. */
     bool is_at_stop = row->now_ns == moment_ns && explore->player.clock_ns >= moment_ns;
     return is_at_stop || explore_shows_stop_at_once(explore, stop) ? stop : NULL;
 }
 
-/* Returns NULL if the learner can go on as usual. */
+/* Returns NULL if the learner can continue as usual. */
 static const char *describe_end_of_run(const struct explore *explore, enum language language)
 {
     if (explore_has_ended(explore) && explore->player.limit_ns)

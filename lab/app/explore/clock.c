@@ -11,7 +11,7 @@
        */
 #define SKIP_NS (5 * SECOND_NS)
 
-/* Returns the time that lies this many seconds of playing before another one. */
+/* Returns the simulated time that is this many seconds of playback before `time_ns`. */
 static uint64_t subtract_played_seconds(const struct explore *explore, uint64_t time_ns,
                                         unsigned seconds)
 {
@@ -166,7 +166,7 @@ bool explore_shows_stop_at_once(const struct explore *explore, const struct expe
 bool explore_awaits_result(const struct explore *explore)
 {
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
-    /* A second Enter takes the next step, even if the first is still on its way to the result. */
+    /* A second Enter takes the next step, even if the skip to the result has not finished. */
     if (explore->player.is_skipping)
         return false;
     if (stop && stop->moment_ns == explore->player.shown_ns &&

@@ -9,10 +9,10 @@
 #define PHONE_CAPTION_ROWS 4
 #define PHONE_PICTURE_ROWS 7
 #define SMALL_PICTURE_ROWS 5
-#define MIN_TABLE_VALUES   3 /* These rows come before the charts. */
+#define MIN_TABLE_VALUES   3 /* This many table rows take priority over the charts. */
 #define MAX_CHART_ROWS     3
 
-/* The parts from top to bottom. */
+/* The sections of the screen, from top to bottom. */
 enum explore_part {
     EXPLORE_CAPTION,
     EXPLORE_CAPTION_GAP,
@@ -78,7 +78,7 @@ static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct exp
     int usual_caption = canvas->phone ? PHONE_CAPTION_ROWS : 2;
     int values = count_table_values(explore);
     rows[EXPLORE_CAPTION] = ui_max(usual_caption, caption_rows);
-    /* A longer caption takes its gap, so that the picture stays where it is. */
+    /* A longer caption uses the gap below it, so that the picture does not move. */
     rows[EXPLORE_CAPTION_GAP] = caption_rows <= usual_caption;
     rows[EXPLORE_PICTURE] =
         (canvas->phone ? PHONE_PICTURE_ROWS : PICTURE_MAX_ROWS) + count_time_axis_rows(explore);
@@ -96,7 +96,7 @@ static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct exp
     rows[EXPLORE_BUTTON_GAP] = !canvas->phone;
 }
 
-/* Takes rows from the parts in this order until all fit. What is left over goes to the table. */
+/* Shrinks the sections in this order until all of them fit. Any spare rows go to the table. */
 static void fit_part_heights(int rows[EXPLORE_PARTS], const struct explore *explore,
                              const struct canvas *canvas, int available)
 {
@@ -106,7 +106,7 @@ static void fit_part_heights(int rows[EXPLORE_PARTS], const struct explore *expl
     const struct {
         enum explore_part part;
         int min;
-        bool is_whole; /* The part has no use for a height in between. */
+        bool is_whole; /* The section cannot use a height in between. */
     } cuts[] = {{EXPLORE_CHARTS, 2 * charts, true},
                 {EXPLORE_TABLE_GAP, !is_padded, false},
                 {EXPLORE_PICTURE_GAP, 0, false},
@@ -137,7 +137,7 @@ static void fit_part_heights(int rows[EXPLORE_PARTS], const struct explore *expl
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-/* The detail gets its own line, unless that makes the caption taller than its usual room. */
+/* The detail gets its own line, unless that makes the caption taller than its usual height. */
 void explore_format_caption(struct text *to, const struct model *model, const struct canvas *canvas,
                             int columns)
 {
@@ -154,7 +154,7 @@ void explore_format_caption(struct text *to, const struct model *model, const st
                 caption.detail);
 }
 
-/* The picture's own targets, such as a handshake, come first. */
+/* The picture's own click targets, such as a handshake, take priority. */
 static void mark_component_target(const struct frame_context *frame, struct canvas *canvas,
                                   const struct ui_part *part)
 {

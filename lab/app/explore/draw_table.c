@@ -168,7 +168,7 @@ static int64_t get_row_bar_value(const struct table_view *view, const struct exp
                : 0;
 }
 
-/* Returns the top of the scale that the line needs. */
+/* Builds the line's strip chart, and returns the maximum of its scale. */
 static int64_t take_line_strip(const struct table_view *view, struct table_line *line)
 {
     struct experiment_plan plan = view->explore->position.plan;
@@ -268,7 +268,7 @@ static void draw_row_bar(const struct table_view *view, struct canvas *canvas, i
                                                                                 : STYLE_FLOW});
 }
 
-/* A row without figures says why it has none. */
+/* Shows why a row has no figures. */
 static void draw_row_state(const struct table_view *view, struct canvas *canvas, int screen_row,
                            const struct table_line *line)
 {

@@ -28,7 +28,8 @@ static bool add_timeline_marker(struct timeline_markers *markers, int column, en
     return true;
 }
 
-/* A fault that the selected row has skipped is marked too, because other rows may have taken it. */
+/* A fault that the selected row has skipped is marked too, because other rows may have applied
+ * it. */
 static void add_fault_markers(struct timeline_markers *markers, const struct explore *explore,
                               const struct live_axis *axis, enum language language)
 {
@@ -51,7 +52,7 @@ static void add_fault_markers(struct timeline_markers *markers, const struct exp
     }
 }
 
-/* A repair has only a short label, so that it gives way to the label of a fault. */
+/* A repair has only a short label, so that a fault's label takes priority. */
 static void add_repair_markers(struct timeline_markers *markers, const struct explore *explore,
                                const struct live_axis *axis, enum language language)
 {
@@ -96,7 +97,7 @@ static void add_event_markers(struct timeline_markers *markers, const struct exp
 
 /* --- The timeline ----------------------------------------------------------------------------- */
 
-/* The spans count in columns. */
+/* The spans are measured in columns. */
 static int list_outage_spans(struct ui_span spans[STATUS_POINTS_MAX], const struct live_row *row,
                              const struct live_axis *axis)
 {

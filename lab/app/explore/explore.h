@@ -34,12 +34,13 @@ struct explore_host {
 /* Everything that a key can change. */
 struct explore_position {
     struct experiment_plan plan;
-    int tab;           /* The selected control, or EXPERIMENT_NONE while a tour has shown none. */
+    int tab;           /* The selected control, or EXPERIMENT_NONE while a tour has not revealed any. */
     int stop;          /* The tour's stop, or EXPERIMENT_NONE. */
     int scene_number;  /* The scene to which the main button has led, from 1, or 0. */
-    uint64_t clock_ns; /* The time at which the position was left, for a return to it. */
+    /* The time at which the position was left, which is restored on returning to it. */
+    uint64_t clock_ns;
 
-    /* Only the stepper has these. The edits outlast the choice of another row. */
+    /* Only the stepper uses these. The edits are kept when another row is selected. */
     char order[ORDER_BYTES];
     bool has_won; /* The learner has won the stop's challenge. */
     bool uses_edits;
@@ -51,10 +52,11 @@ struct tradeoffs_view {
     enum { TRADEOFFS_CLOSED, TRADEOFFS_OPEN, TRADEOFFS_WATCHED /* Esc returns to it. */ } state;
     int question;
     struct tradeoffs_cell cursor;
-    bool has_cursor;        /* In a lesson, Enter leads on until the learner selects a figure. */
+    /* In a lesson, Enter goes to the next step until the learner selects a figure. */
+    bool has_cursor;
     bool follows_cursor;    /* If the table has to scroll, it keeps the cursor in view. */
     bool computes_unlisted; /* JSON also has the `unlisted` options and columns. */
-    int field;              /* The one that is being edited. */
+    int field;              /* The index of the field that is being edited. */
     struct script_fields fields_before; /* Esc restores them. */
 };
 
@@ -67,11 +69,12 @@ struct explore {
     struct explore_position undo[EXPLORE_UNDO_DEPTH];
     int undo_count;
     unsigned selected;         /* The picture's selected item, from 1, or 0. */
-    uint64_t previous_span_ns; /* For stage.previous_span_ns. */
+    uint64_t previous_span_ns; /* Copied to frame_context.previous_span_ns. */
     uint64_t link_moment_ns;   /* The moment with which Explore was opened, or 0. */
-    uint32_t menu_component;   /* The open menu offers only its faults, unless it is 0. */
+    /* If nonzero, the open menu offers only the faults of this component. */
+    uint32_t menu_component;
     bool is_live;    /* The table follows the clock. Otherwise it is read after `settle`. */
-    bool is_preview; /* Only the picture is shown, so no rows are computed. */
+    bool is_preview; /* Only the picture is shown, so the other rows are not computed. */
     bool is_suspended;
     struct tradeoffs_view tradeoffs;
     /* While `experiment` is an included one, this keeps the position in its parent. */
@@ -117,7 +120,7 @@ bool explore_set_fields(struct explore *explore, const struct script_fields *fie
 /* Makes the rows of the present position the ones that are computed. */
 void explore_request_rows(struct explore *explore);
 bool explore_is_computing(const struct explore *explore); /* The table is not complete yet. */
-/* Leaves out the table's runs, for home's card. */
+/* Omits the table's runs, for the card on the home screen. */
 void explore_enter_preview_mode(struct model *model);
 
 /* Both select a row. The first keeps the clock, and the second plays the latest fault again. */
@@ -137,19 +140,18 @@ void explore_go_to_tour_stop(struct model *model, int stop);
 
 extern const struct listener explore_listener; /* Exactly one screen of the table has it. */
 
-/* --- What is visible and what comes next (available_actions.c)
- * ------------------------------------------- */
+/* --- Visible items and the next step (available_actions.c) ------------------------------------ */
 
 /* The tour has not reached its last stop, so it still decides what is visible. */
 bool explore_is_touring(const struct explore *explore);
-/* Returns the tour's stop if the run is that stop's own, or else NULL. */
+/* Returns the current tour stop if the run still has that stop's plan, or else NULL. */
 const struct experiment_stop *explore_get_tour_stop(const struct explore *explore);
 /* These list indexes in the order of the file, and return their number. */
 int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROLS]);
 int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES]);
 int explore_list_visible_metrics(const struct explore *explore, int tab,
                                  int measures[EXPERIMENT_MEASURES]);
-/* Returns whether its key works. Only one that the tab lists also has a button. */
+/* Returns whether the action's key works. The action also has a button only if the tab lists it. */
 bool explore_is_action_visible(const struct explore *explore, int action);
 /* Whether the tour's next button reveals this value of the selected setting. */
 bool explore_is_result_hidden_by_tour(const struct explore *explore, int value);
@@ -160,7 +162,7 @@ const struct explore_row *explore_get_selected_row(const struct explore *explore
 const struct explore_row *explore_find_row(const struct explore *explore,
                                            const struct experiment_plan *plan);
 const struct picture *explore_get_current_picture(const struct explore *explore);
-bool explore_has_ended(const struct explore *explore); /* The live run cannot go on. */
+bool explore_has_ended(const struct explore *explore); /* The live run cannot continue. */
 
 struct explore_step {
     enum {
@@ -171,14 +173,15 @@ struct explore_step {
         EXPLORE_NEXT_TAB,
         EXPLORE_NEXT_SCENE,
         EXPLORE_JOIN_SCENE,  /* The scene keeps the learner's other settings. */
-        EXPLORE_SCENE_FAULT, /* Joining the scene only takes its one fault, which happens now. */
+        /* Joining the scene needs only its one fault, which is injected now. */
+        EXPLORE_SCENE_FAULT,
         EXPLORE_SHOW_TRADEOFFS,
         EXPLORE_SKIP_TO_RESULT,
         EXPLORE_START_OVER,
         EXPLORE_REPLAY,
         EXPLORE_LEAVE
     } kind;
-    int index; /* Of the action, the value, the control or the scene. */
+    int index; /* The index of the action, value, control or scene. */
 };
 struct explore_step explore_get_next_step(const struct explore *explore);
 /* Returns the action that the step triggers now, or EXPERIMENT_NONE. */
@@ -195,7 +198,7 @@ void explore_enter_scene(struct model *model, struct explore_step step);
 /* --- The clock (clock.c) ---------------------------------------------------------------------- */
 
 void explore_restart_clock(struct explore *explore);
-/* Lets the clock go on or start again, once the rows of a new position have been requested. */
+/* Continues or restarts the clock, after the rows of a new position have been requested. */
 void explore_follow_position(struct explore *explore, const struct explore_position *previous,
                              bool was_clip, bool keeps_clock);
 void explore_move_clock(struct explore *explore, uint64_t time_ns);
@@ -206,14 +209,14 @@ void explore_toggle_pause(struct model *model);
 bool explore_shows_stop_at_once(const struct explore *explore, const struct experiment_stop *stop);
 bool explore_awaits_result(const struct explore *explore);
 
-/* --- Words (caption.c, text.c) ---------------------------------------------------------------- */
+/* --- Text (caption.c, text.c) ----------------------------------------------------------------- */
 
 struct explore_caption {
     char headline[EXPLORE_TEXT_BYTES], detail[EXPLORE_TEXT_BYTES];
     bool is_pending; /* There is nothing to describe yet. */
 };
 void explore_make_caption(struct explore_caption *caption, const struct model *model);
-/* Says what is happening in the player's frame, even if its result is known. */
+/* Describes what is happening in the player's frame, even if its result is known. */
 void explore_make_running_caption(struct explore_caption *caption, const struct model *model);
 void explore_append_clock(struct text *to, uint64_t time_ns, enum language language); /* "14.0 s" */
 void explore_append_metric_value(struct text *to, unsigned metric_flags, struct value value,
@@ -247,7 +250,8 @@ void explore_append_action_label(struct text *to, const struct explore *explore,
 /* Lists the buttons besides the main one, or else those of one component. */
 int explore_list_all_buttons(const struct model *model, uint32_t component,
                              struct ui_button buttons[EXPLORE_BUTTONS]);
-/* Lists those that fit beside the main button. The last one opens the menu if some do not. */
+/* Lists the buttons that fit beside the main button. If some do not fit, the last one opens the
+ * menu. */
 int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS]);
 bool explore_has_component_menu(const struct explore *explore, uint32_t component);
 const struct action *explore_list_fault_keys(const struct model *model);
@@ -265,7 +269,7 @@ const struct action *explore_list_fault_keys(const struct model *model);
 
 extern const struct action explore_screen_keys[];
 void explore_press_main_button(struct model *model);
-/* The stepper's table of keys has these too. */
+/* The stepper's key table also uses these functions. */
 void explore_cycle_tab(struct model *model, int by);
 bool explore_is_phone_sized(const struct model *model);
 enum listing explore_get_optional_key_hint_placement(const struct model *model);
@@ -285,13 +289,14 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
 
 /* Returns the plan up to the moment that is shown, with that moment. */
 struct experiment_plan explore_make_shown_plan(const struct explore *explore);
-/* Appends the address without its `#`. Returns false if no name finds the experiment again. */
+/* Appends the URL fragment without its `#`. Returns false if the experiment cannot be found
+ * again by name. */
 bool explore_append_url_parameters(struct text *to, const struct explore *explore);
-/* `*control` receives the setting that the word changes, or EXPERIMENT_NONE. */
+/* `*control` receives the setting that the argument changes, or EXPERIMENT_NONE. */
 bool explore_apply_argument(struct explore_position *position, const struct experiment *experiment,
                             const char *word, int *control, struct error *error);
-/* Reads the `SETTING=VALUE`, `KEY@TIME` and `order=` words, and the setting to compare, which may
- * be NULL. */
+/* Parses the `SETTING=VALUE`, `KEY@TIME` and `order=` arguments, and the setting to compare,
+ * which may be NULL. */
 bool explore_parse_position(struct explore_position *position, const struct experiment *experiment,
                             const char *const *words, int count, const char *compared,
                             struct error *error);
@@ -310,7 +315,7 @@ void explore_open_sandbox(struct model *model);
  * ------------------------------------------ */
 
 void explore_draw(const struct model *model, struct canvas *canvas, struct rect body);
-/* Draws only the picture, for home's card. */
+/* Draws only the picture, for the card on the home screen. */
 void explore_draw_preview(const struct model *model, struct canvas *canvas);
 bool explore_counts_orders(const struct look *look);
 /* Returns false before the first frame, and for the stepper. */

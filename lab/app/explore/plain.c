@@ -1,5 +1,6 @@
 /*
- * Prints Explore as text: the table for --compare and screen readers, and the dialogue of --plain.
+ * Prints Explore as text: the table for --compare and screen readers, and the interactive mode of
+ * --plain.
  */
 #include <stdio.h>
 
@@ -207,7 +208,7 @@ void explore_describe_screen(const struct model *model, struct text *to)
     append_main_button(to, model);
 }
 
-/* --- The dialogue ----------------------------------------------------------------------------- */
+/* --- The interactive mode --------------------------------------------------------------------- */
 
 void explore_append_settings(struct text *to, const struct model *model)
 {
@@ -352,7 +353,7 @@ static bool uses_hidden_setting_or_fault(const struct explore *explore,
     return reveals;
 }
 
-/* Each word is `SETTING=VALUE`, `KEY@TIME`, or the name of the setting to compare. */
+/* Each argument is `SETTING=VALUE`, `KEY@TIME`, or the name of the setting to compare. */
 static bool apply_typed_arguments(struct model *model, const char *line)
 {
     const struct explore *explore = explore_get_state(model);

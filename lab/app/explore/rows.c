@@ -1,4 +1,4 @@
-/* Runs the rows in the order in which they are wanted. See rows.h. */
+/* Runs the rows in the order in which they were requested. See rows.h. */
 #include "lab/app/explore/rows.h"
 
 #include <assert.h>
@@ -84,7 +84,7 @@ static bool advance_row_run(void *table, void *state, uint64_t max_events)
     return is_over;
 }
 
-/* A row that is abandoned starts again from 0 s when it is wanted. */
+/* An abandoned row starts again from 0 s when it is next requested. */
 static void release_row_worker(void *state)
 {
     struct row_worker *worker = state;
@@ -144,8 +144,8 @@ static struct explore_row *find_or_add_cached_row(struct explore_rows *rows,
     return row;
 }
 
-/* The runs continue only if all of them are still wanted. They also yield to the first plan's row,
- * which is what the headline waits for. */
+/* The runs continue only if all of them are still requested. They also yield to the first plan's
+ * row, because the headline waits for it. */
 static bool can_keep_running_simulations(const struct explore_rows *rows,
                                          const struct experiment_plan *plans, int count)
 {

@@ -16,14 +16,14 @@
 struct explore_row {
     struct experiment_plan plan;
     enum { EXPLORE_ROW_FREE, EXPLORE_ROW_QUEUED, EXPLORE_ROW_RUNNING, EXPLORE_ROW_DONE } state;
-    uint64_t last_use; /* The oldest row makes room for a new one. */
+    uint64_t last_use; /* The least recently used row is evicted first. */
     uint64_t now_ns, end_ns;
     struct experiment_result result;
     uint64_t last_request_ns; /* When the last HTTP request ended, or 0. */
-    bool is_live;             /* The result describes `now_ns` of a run that goes on. */
+    bool is_live;             /* The result describes `now_ns` of a run that is still in progress. */
 };
 
-/* Zeroed, it is empty. */
+/* A zeroed struct is empty. */
 struct explore_rows {
     const struct experiment *experiment;
     struct explore_row cache[EXPLORE_CACHED_ROWS];
@@ -33,8 +33,8 @@ struct explore_rows {
     struct runner *runner;
 };
 
-/* Makes these the rows to compute, the first one first, and cancels the runs if one is not among
- * them. Plans with a typed value that has no number are left out. */
+/* Requests these rows, in order, and cancels the runs if a running row is not among them. Plans
+ * with a typed value that has no number are left out. */
 void explore_rows_queue_simulations(struct explore_rows *rows, const struct experiment *experiment,
                                     const struct experiment_plan *plans, int count);
 /* Returns NULL if the row has not been requested. */

@@ -1,4 +1,4 @@
-/* Leads the main button through the experiment's scenes. */
+/* Chooses the main button's next step through the experiment's scenes. */
 #include "lab/app/explore/explore.h"
 #include "lab/app/pictures/picture.h"
 

@@ -1,4 +1,4 @@
-/* Hands the present run over as a link, as a command, or to the sandbox. */
+/* Shares the current run as a link, a command or Markdown, or opens it in the sandbox. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

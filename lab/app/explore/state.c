@@ -397,7 +397,7 @@ bool explore_set_fields(struct explore *explore, const struct script_fields *fie
     return is_set;
 }
 
-/* Another system has opened, which ends Explore unless Explore itself has opened it. */
+/* Another system has been opened, which closes Explore unless Explore itself opened it. */
 static void close_explore_screen_unless_suspended(struct model *model)
 {
     if (!explore_get_state(model)->is_suspended)
@@ -437,7 +437,8 @@ static bool needs_animation_frames(const struct model *model)
             player_has_work(&explore->player) || explore_has_unfinished_table_rows(&explore->rows));
 }
 
-/* A key of the menu closes it before the key acts, so the component outlasts it by one key. */
+/* A menu key closes the menu before the key acts, so the menu's component is cleared only
+ * afterwards. */
 static void forget_closed_menu(struct model *model)
 {
     if (model->overlay != OVERLAY_MENU)

@@ -18,7 +18,7 @@
 
 enum request_result {
     RESULT_PASSED,
-    RESULT_DELAYED,  /* It passed, but took at least REQUEST_LOG_SLOW_NS. */
+    RESULT_DELAYED,  /* It succeeded, but took at least REQUEST_LOG_SLOW_NS. */
     RESULT_REJECTED, /* The response had an error status. */
     RESULT_FAILED,   /* There was no response. */
     RESULT_UNSENT,   /* The client's own rate limiter, breaker or bulkhead stopped it. */

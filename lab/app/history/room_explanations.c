@@ -33,7 +33,7 @@ bool room_is_plain(const struct room_reader *reader, uint64_t late_ns)
            !reader->duplicates;
 }
 
-/* --- causes ----------------------------------------------------------------------------------- */
+/* --- Causes ----------------------------------------------------------------------------------- */
 
 static const struct room_server *server_at(const struct room_message *message, uint32_t id)
 {
@@ -188,7 +188,7 @@ static struct cause cause_of(const struct world *world, const struct room *room,
                           : cause_server_never_received(message, server);
 }
 
-/* --- sentences -------------------------------------------------------------------------------- */
+/* --- Sentences -------------------------------------------------------------------------------- */
 
 /* The room's members that share a cause. */
 struct group {

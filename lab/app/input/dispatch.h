@@ -13,7 +13,7 @@ struct actions {
 /* Collects the active bindings: those of the open field, or else those of the screen and those
  * that other screens offer on it. */
 void actions_take(struct actions *actions, const struct model *model);
-/* Collects only the bindings that the key line and the help list. `scroll_most` is how far the
+/* Collects only the bindings that the key line and the help list. `max_scroll` is how far the
  * screen can scroll. */
 void actions_listed(struct actions *actions, const struct model *model, uint32_t scroll_most);
 /* Runs the first binding that handles the key. Returns false if none does. */

@@ -9,7 +9,7 @@ void disable_return_to_sandbox_list(struct model *model);
 /* Completes a return that had to wait for the question about unsaved work. */
 void return_to_sandbox_list_if_pending(struct model *model);
 
-/* It must come before the screen's own Esc. */
+/* These must be listed before the screen's own Esc binding. */
 extern const struct action list_return_keys[];
 
 #endif

@@ -1,4 +1,4 @@
-/* Dragging on a timeline. See timeline_drag.h. */
+/* Moves the clock while the user drags on a timeline. See timeline_drag.h. */
 #include "lab/app/input/timeline_drag.h"
 
 #include "lab/app/clock/task.h"

@@ -4,7 +4,7 @@
 
 #include "lab/app/model/actions.h"
 
-/* In the order of the fault bar: p x t z n f r. */
+/* The keys in the order of the fault bar: p, x, t, z, n, f and r. */
 enum fault_key {
     FAULT_KEY_POWER,
     FAULT_KEY_KILL,
@@ -20,9 +20,10 @@ bool fault_key_applies(const struct model *model, enum fault_key key);
 /* Runs the key's command through model_command, or explains why the key does not apply. */
 void fault_key_press(struct model *model, int key);
 
-/* p x t z n f r on the selected component, which live_fault_bar draws. */
+/* The keys p, x, t, z, n, f and r, which act on the selected component. live_fault_bar draws
+ * them. */
 extern const struct action fault_keys[];
-/* Enter, while `r` applies.  It goes before the screen's own row for Enter. */
+/* Binds Enter while `r` applies. It goes before the screen's own binding for Enter. */
 extern const struct action recover_keys[];
 
 #endif

@@ -103,10 +103,10 @@ void menu_choose(struct model *model)
         menu_apply(model);
 }
 
-/* --- cost ------------------------------------------------------------------------------------- */
+/* --- Cost ------------------------------------------------------------------------------------- */
 
-/* Builds the recipe with the extra lines.  The caller closes the result, which is NULL on failure.
- */
+/* Builds the script with the extra lines. The caller closes the result, which is NULL on
+ * failure. */
 static struct session *build_preview(const char *recipe, const char *lines)
 {
     char *text = world_writer_fold(recipe, lines);
@@ -120,7 +120,8 @@ static struct session *build_preview(const char *recipe, const char *lines)
     return session;
 }
 
-/* Returns false if the recipe with the extra lines cannot be built, or a host has no price. */
+/* Returns false if the script with the extra lines cannot be built, or if the cost is marked as
+ * too large. */
 static bool monthly_cost(const struct brief *brief, const char *recipe, const char *lines, bool won,
                          uint64_t *amount)
 {
@@ -167,7 +168,7 @@ void menu_cost_add(struct text *to, struct model *model)
         text_add(to, tr(language, ", over budget", ", 예산 초과"));
 }
 
-/* --- designs ---------------------------------------------------------------------------------- */
+/* --- Designs ---------------------------------------------------------------------------------- */
 
 bool menu_brief_allows(struct model *model)
 {

@@ -27,7 +27,7 @@ struct menu_design {
     void (*undo)(struct model *model);
 };
 
-/* --- for the files that fill and draw a menu -------------------------------------------------- */
+/* --- For the files that fill and draw a menu -------------------------------------------------- */
 
 #define MENU_MAX_ROWS  32
 #define MENU_KEY_BYTES 80
@@ -36,8 +36,8 @@ struct menu_row {
     const char *group; /* The heading on the left.  It may be NULL. */
     char digit;        /* 0 if the row has no digit. */
     char label[100];
-    char note[160];           /* Beside the label. */
-    const char *about;        /* Below the list while the row is selected.  It may be NULL. */
+    char note[160];           /* Shown beside the label. */
+    const char *about;        /* Shown below the list while the row is selected. It may be NULL. */
     char key[MENU_KEY_BYTES]; /* The setting or value that the row stands for, as it is typed. */
     bool shows_key;           /* The key appears in grey at the end of the row, if there is room. */
     const char *disabled;     /* Why its plan is refused, or NULL. */

@@ -1,4 +1,4 @@
-/* The add menu, with its tabs Components and Mitigations. */
+/* Fills the add menu, which has the tabs Components and Mitigations. */
 #include <stdio.h>
 #include <string.h>
 
@@ -26,7 +26,7 @@ static struct addition addition_of(const struct model *model, int what)
     return design_addition(world, (enum addition_id)what, component_find(world, menu->component));
 }
 
-/* --- the host of a design's new component ----------------------------------------------------- */
+/* --- The host of a design's new component ----------------------------------------------------- */
 
 static void plan_placement(struct model *model, struct menu *menu, const struct menu_row *row)
 {
@@ -53,7 +53,7 @@ static bool choose_placement(struct model *model, struct menu *menu, const struc
     return true;
 }
 
-/* --- components ------------------------------------------------------------------------------- */
+/* --- Components ------------------------------------------------------------------------------- */
 
 static void plan_component(struct model *model, struct menu *menu, const struct menu_row *row)
 {
@@ -120,7 +120,7 @@ static uint32_t suggested_row(const struct world *world, const struct menu *menu
     return at;
 }
 
-/* --- mitigations ------------------------------------------------------------------------------ */
+/* --- Mitigations ------------------------------------------------------------------------------ */
 
 static void plan_mitigation(struct model *model, struct menu *menu, const struct menu_row *row)
 {

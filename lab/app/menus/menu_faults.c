@@ -1,4 +1,4 @@
-/* The menu of the faults that have no key of their own. */
+/* Fills the menu of the faults that have no key of their own. */
 #include <string.h>
 
 #include "lab/app/menus/menu.h"

@@ -1,4 +1,6 @@
-/* The menu that saves the sandbox's system, which also opens when the user leaves unsaved work. */
+/*
+ * Fills the menu that saves the sandbox's system. It also opens when the user leaves unsaved work.
+ */
 #include "lab/app/commands/command.h"
 #include "lab/app/menus/menu.h"
 #include "lab/app/input/prompt.h"

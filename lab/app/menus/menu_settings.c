@@ -1,4 +1,4 @@
-/* The edit menu: a component's most used settings, their usual values, and its host. */
+/* Fills the edit menu with a component's most used settings, their usual values, and its host. */
 #include <stdio.h>
 #include <string.h>
 
@@ -70,7 +70,7 @@ static const char *current_word(const struct model *model)
     return tr(model->language, "current", "현재 값");
 }
 
-/* --- values ----------------------------------------------------------------------------------- */
+/* --- Values ----------------------------------------------------------------------------------- */
 
 static void plan_value(struct model *model, struct menu *menu, const struct menu_row *row)
 {
@@ -174,7 +174,7 @@ void menu_open_setting(struct model *model, const char *key)
         prompt_for(model, key);
 }
 
-/* --- the host --------------------------------------------------------------------------------- */
+/* --- The host --------------------------------------------------------------------------------- */
 
 static void plan_size(struct model *model, struct menu *menu, const struct menu_row *row)
 {
@@ -229,7 +229,7 @@ static void fill_moves(struct model *model, struct menu *menu)
     menu_append_hosts(model, menu, host_of(model_world(model), menu_subject_component(model)));
 }
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 static bool brief_allows_edit(struct model *model, uint32_t id, const struct edit *edit)
 {

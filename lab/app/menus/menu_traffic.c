@@ -1,4 +1,4 @@
-/* The traffic menu, which scales a client's request rate or its number of users. */
+/* Fills the traffic menu, which scales a client's request rate or its number of users. */
 #include <assert.h>
 #include <stdio.h>
 

@@ -55,7 +55,7 @@ const struct paste_preview *paste_preview_of(const struct model *model)
     return &chats_of(model)->step;
 }
 
-/* --- names ------------------------------------------------------------------------------------ */
+/* --- Names ------------------------------------------------------------------------------------ */
 
 const char *chat_default_name(uint32_t person)
 {
@@ -181,7 +181,7 @@ static void load_participants(const struct model *model, struct paste_preview *s
         text_add(&TEXT(step->people[i]), names[i]);
 }
 
-/* --- lines ------------------------------------------------------------------------------------ */
+/* --- Lines ------------------------------------------------------------------------------------ */
 
 static void skip_chat_line(struct chat_said *said, const char *why)
 {

@@ -14,7 +14,8 @@
 
 /* A line of the chat and how it is interpreted. */
 struct chat_said {
-    int person; /* An index into `people`, where new participants are appended, or -1 for nobody. */
+    /* An index into `participants`, where new participants are appended, or -1 for nobody. */
+    int person;
     /* The participant's name, or else the name in the chat. It may be "". */
     char name[CHAT_NAME_BYTES];
     char text[CHAT_TEXT_BYTES];  /* The text as it was written. */
@@ -45,9 +46,9 @@ struct chat_reader {
     void (*prepare_questions)(const struct model *model, struct chat *chat);
     /* May be NULL. It is called before names are matched, and may change the name and text of a
      * line that the lab itself printed for the chat. Returning false skips the line, with the
-     * reason in `why`. */
+     * explanation in `reason`. */
     bool (*unwrap)(const struct model *model, struct chat_line *line, struct text *why);
-    /* Parses a line, and returns false to skip it. It may write `value` and `shown`. */
+    /* Parses a line, and returns false to skip it. It may write `value` and `summary`. */
     bool (*understands)(const struct model *model, struct chat_said *said);
     /* May be NULL. Returns true if these lines change nothing, so they are accepted without
      * Enter. */
@@ -65,7 +66,7 @@ struct chat_reader {
     /* Lines without an author stay unassigned. Otherwise, they go to the participants in order. */
     bool nameless;
     bool reads_single_line; /* No field is open that could take a line without an author. */
-    bool talk;              /* Small talk is also passed to `understands`. */
+    bool talk;              /* Small talk is also passed to `parse`. */
 };
 
 /* The state of the preview. */
@@ -77,7 +78,7 @@ struct paste_preview {
     uint32_t people_count;
     char unknown[CHAT_NAME_BYTES]; /* The unknown name that the user is asked about, or "". */
     uint32_t offered[CHAT_PEOPLE]; /* The participants, with the most likely match first. */
-    bool likely;                   /* The first offered participant has a similar name. */
+    bool likely;                   /* The first candidate has a similar name. */
     struct chat_edit edits[CHAT_LINES];
     uint32_t selected;
     bool correcting; /* The selected line is being edited in `field`. */
@@ -96,7 +97,7 @@ bool paste_preview_key(struct model *model, const struct key *key);
 /* Returns whether a line is being corrected, which then receives the pasted text. */
 bool paste_preview_paste(struct model *model, const char *bytes, size_t count);
 /* Maps a name in the chat to a participant from now on, or ignores the name if `person` is "". A
- * reader may call this from `take`. */
+ * reader may call this from `accept`. */
 void paste_preview_remember(struct model *model, const char *name, const char *person);
 bool paste_preview_remembers(const struct model *model, const char *name);
 /* Returns the name of an unnamed participant: A, B, C or D. */

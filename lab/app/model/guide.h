@@ -18,7 +18,7 @@ enum guided_run {
 
 struct guide {
     enum guided_run (*run)(const struct model *model);
-    /* Returns the latest time at which `turn` must be called. */
+    /* Returns the latest time at which `run_due_step` must be called. */
     uint64_t (*due_ns)(const struct model *model);
     /* Returns the time of the fault in the run being watched, or 0 if there is none. */
     uint64_t (*fault_ns)(const struct model *model);
@@ -42,12 +42,13 @@ struct guide {
         const struct model *model); /* Returns that metric while it is being explained. */
     /* Returns the word for what the clients send, or NULL for the default. */
     const char *(*unit)(const struct model *model);
-    /* In --plain, offers the guide a line that was typed at any question. `letters` is true if
-     * single letters are not answers there. Returns true if the guide handled the line. */
+    /* In --plain, offers the guide a line that was typed at any question. The last argument is
+     * true if single letters are not answers there. Returns true if the guide handled the line. */
     bool (*answers)(struct model *model, const char *line, bool letters);
-    /* Fills in the stage with the guide's own picture. */
+    /* Fills in the frame with the guide's own picture. */
     void (*take_stage)(struct frame_context *frame, const struct model *model);
-    void (*keep_moving)(struct model *model); /* Prepares the lesson for home's card. */
+    /* Prepares the lesson for its card on the home screen. */
+    void (*keep_moving)(struct model *model);
 };
 
 static inline enum guided_run guided_run(const struct model *model)

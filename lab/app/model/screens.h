@@ -55,19 +55,20 @@ struct listener {
     void (*went_back)(struct model *model);
     void (*language)(struct model *model);
     void (*restored)(struct model *model); /* The stored progress was opened. */
-    /* For each command: `guards` returns true to refuse it, `takes` returns true if it ran the
-     * command instead of the session, and `did` is called after the session has run it. */
+    /* For each command: `rejects_command` returns true to refuse it, `intercept_command` returns
+     * true if it ran the command instead of the session, and `after_command` is called after the
+     * session has run it. */
     bool (*guards)(struct model *model, const char *line);
     bool (*takes)(struct model *model, const char *line);
     void (*did)(struct model *model, const char *line);
-    /* For a clock other than the world's: `moves` returns true if it needs frames, `time`
-     * receives the elapsed wall time, and `work` does one slice of work and returns true while
-     * more is due. */
+    /* For a clock other than the world's: `needs_frames` returns true if it needs frames,
+     * `advance_clock` receives the elapsed wall-clock time, and `run_slice` does one slice of
+     * work and returns true while more is due. */
     bool (*moves)(const struct model *model);
     void (*time)(struct model *model, uint64_t elapsed_ns);
     bool (*work)(struct model *model);
-    /* `ticks` returns true to request a tick every second. `tick` is also called before each key
-     * and frame. */
+    /* `needs_ticks` returns true to request a tick every second. `tick` is also called before
+     * each key and frame. */
     bool (*ticks)(const struct model *model);
     void (*tick)(struct model *model);
 };
@@ -77,8 +78,8 @@ struct listener {
 
 /* A command that a digit key runs. */
 struct panel_row {
-    char words[96];        /* "cut the power" */
-    char line[LINE_BYTES]; /* "power-cut redis-1" */
+    char words[96];        /* For example, "cut the power". */
+    char line[LINE_BYTES]; /* For example, "power-cut redis-1". */
 };
 
 struct screen {
@@ -106,7 +107,7 @@ struct screen {
     unsigned (*list_menu)(const struct model *model, struct action rows[MENU_ROWS_MAX]);
     void (*again)(struct model *model); /* Handles the key 9. If NULL, the run restarts at 0 s. */
 
-    /* Opens the screen. `which` selects what it shows, such as a lesson of the list or a write. */
+    /* Opens the screen. `item` selects what it shows, such as a lesson of the list or a write. */
     void (*open)(struct model *model, uint64_t which);
     /* Opens the screen for a component. Returns false if it cannot show that component. */
     bool (*enters)(struct model *model, const struct part *part);
@@ -119,11 +120,11 @@ struct screen {
     /* Reads a pasted chat (paste_preview.h). A field may have one too. */
     const struct chat_reader *chat;
 
-    /* In --plain, `lines` runs a dialogue until another screen opens, whereas `tell` only prints
-     * what the screen shows. */
+    /* In --plain, `run_plain` reads and handles lines until another screen opens, whereas
+     * `print_plain` only prints what the screen shows. */
     enum plain_way (*lines)(struct model *model);
     void (*tell)(const struct model *model, struct text *to);
-    /* Describes a screen that is a dialogue in --plain, for the web page's screen reader. */
+    /* Describes a screen that is interactive in --plain, for the web page's screen reader. */
     void (*describe)(const struct model *model, struct text *to);
 
     /* The remaining members apply only to fields. */
@@ -143,7 +144,7 @@ const struct screen *screen_that_shows(const struct model *model, unsigned shows
 void screen_enter(struct model *model, const char *name, uint64_t which);
 bool screen_records(const struct model *model, unsigned what); /* Refers to the open screen. */
 
-/* Returns the table's next listener, or NULL at the end. Start with *at = 0. */
+/* Returns the table's next listener, or NULL at the end. Start with *index = 0. */
 const struct listener *listener_next(const struct model *model, unsigned *at);
 /* Calls this function on every listener that has it. */
 #define NOTIFY_LISTENERS(model, function, ...)                                                     \

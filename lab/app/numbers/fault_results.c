@@ -6,8 +6,10 @@
 
 #include "sim/engine/trace.h"
 
-#define RECOVERED_NS (5 * SECOND_NS)  /* After harm, this much calm ends a fault's effects. */
-#define HARMLESS_NS  (60 * SECOND_NS) /* Without harm, it takes longer than the usual timeouts. */
+/* After an impact, a fault's effects end once this much time has passed without another. */
+#define RECOVERED_NS (5 * SECOND_NS)
+/* A fault without any impact is watched for this long, which exceeds the usual timeouts. */
+#define HARMLESS_NS  (60 * SECOND_NS)
 
 /* Index 0 is the state before the run, then come the samples, and `last` is the present. */
 struct run_samples {

@@ -18,7 +18,7 @@ struct fault_result {
 };
 
 /* Writes the latest result of a variant to results[0] and the one before it to results[1], and
- * returns how many of the two exist.  `news` is in the order of time. */
+ * returns how many of the two exist. `events` is in chronological order. */
 int compute_latest_fault_results(struct fault_result results[2], const struct look *look,
                                  uint32_t variant, const struct news *news, uint32_t news_count);
 

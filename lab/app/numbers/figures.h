@@ -15,10 +15,10 @@ void figures_add_beside(struct text *to, const struct model *model, const struct
 /* Rounds a time to three digits, as the status bar does.  A whole run's percentile comes from a
  * histogram and gets only two, or else a p50 could exceed the status bar's exact p99. */
 struct value figures_round_time(unsigned metric_flags, struct value value);
-/* A result in a table. A time is cut to three digits, and has no zeros at its end. */
+/* Appends a result for a table. A time is cut to three digits, and has no trailing zeros. */
 void figures_add_result(struct text *to, const struct value *value, enum language language);
 void figures_add_rounded_size(struct text *to, int64_t bytes); /* "55.4 MB" */
-/* A size in the units in which a JVM's heap is configured: "363 MiB", "1.37 GiB". */
+/* Appends a size in the units in which a JVM's heap is configured: "363 MiB", "1.37 GiB". */
 void figures_add_binary_size(struct text *to, int64_t bytes);
 void figures_add(struct text *to, const struct model *model, const struct figure *figure);
 /* Appends a value of a time series (metric_history.h): "200/s", "69.9 KB/s". */

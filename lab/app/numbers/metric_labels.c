@@ -1,4 +1,4 @@
-/* The short names under which the sandbox shows watched metrics. */
+/* Defines the short labels under which the sandbox shows watched metrics. */
 #include "lab/app/numbers/metric_labels.h"
 
 #include <string.h>

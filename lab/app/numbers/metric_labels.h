@@ -1,4 +1,4 @@
-/* Plain names for the metrics that the built-in worlds and lessons watch. */
+/* Provides readable labels for the metrics that the built-in worlds and lessons watch. */
 #ifndef LAB_APP_NUMBERS_METRIC_LABELS_H
 #define LAB_APP_NUMBERS_METRIC_LABELS_H
 

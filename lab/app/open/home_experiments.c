@@ -1,4 +1,4 @@
-/* The built-in experiments on home. See home_experiments.h. */
+/* Loads and opens the built-in experiments of the home screen. See home_experiments.h. */
 #include "lab/app/open/home_experiments.h"
 
 #include <assert.h>

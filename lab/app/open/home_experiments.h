@@ -1,4 +1,4 @@
-/* The built-in experiments, which home lists above the lessons. */
+/* Loads the built-in experiments, which the home screen lists above the lessons. */
 #ifndef LAB_APP_OPEN_HOME_EXPERIMENTS_H
 #define LAB_APP_OPEN_HOME_EXPERIMENTS_H
 
@@ -10,9 +10,10 @@
 
 struct home_experiments {
     struct experiment *items[EXPERIMENTS_BUILT_IN_MAX];
-    /* Their indexes on the ordered shelf, which also counts the unreadable ones. */
+    /* Their indexes in the ordered list of experiment files, which also counts the unreadable
+     * ones. */
     uint8_t built_in_indexes[EXPERIMENTS_BUILT_IN_MAX];
-    uint32_t count;                           /* The number that home shows. They come first. */
+    uint32_t count;                           /* The number that the home screen shows. They come first. */
     uint32_t searchable_count;                /* The number of all items. */
     struct experiment *of_first_lesson;       /* May be NULL. */
     const struct experiment_tour *first_tour; /* May be NULL. */

@@ -1,4 +1,4 @@
-/* The two views of the list of lessons: by topic and by book chapter. See home.h. */
+/* Builds the two views of the lesson list: by topic and by book chapter. See home.h. */
 #include "lab/app/open/home.h"
 
 #include <stdlib.h>

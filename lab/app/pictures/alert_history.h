@@ -1,4 +1,7 @@
-/* The part of `view: resolved` that shows the scrapes, an alert's state and the pages over time. */
+/*
+ * Draws the part of `view: resolved` that shows the scrapes, an alert's state and the pages over
+ * time.
+ */
 #ifndef LAB_APP_PICTURES_ALERT_HISTORY_H
 #define LAB_APP_PICTURES_ALERT_HISTORY_H
 

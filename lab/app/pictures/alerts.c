@@ -153,7 +153,7 @@ static struct ui_node monitor_node(struct frame_context *frame, unsigned side,
     return node;
 }
 
-/* The most urgent alerts come first, so that a low box leaves out the inactive ones. */
+/* The most urgent alerts come first, so that a short box leaves out the inactive ones. */
 static void list_alerts(struct frame_context *frame, const struct look_waits *waits,
                         struct ui_box *box)
 {

@@ -1,4 +1,6 @@
-/* Boxes, wires and counters that the pictures of queues, monitors and databases share. */
+/*
+ * Builds the boxes, wires and counters that the pictures of queues, monitors and databases share.
+ */
 #include "lab/app/pictures/box_chain.h"
 
 #include <string.h>

@@ -24,21 +24,21 @@ static inline const char *chain_tr(const struct frame_context *frame, const char
     return tr(frame->model->language, en, ko);
 }
 
-/* A box for a component, with its `name` in views.def.  While the component is down, it is red and
- * shows that state. */
+/* Returns a box for a component, with its `name` in views.def. While the component is down, the
+ * box is red and shows that state. */
 struct ui_node chain_node(const struct frame_context *frame, unsigned side, const struct part *part,
                           const char *name, const char *title, int columns);
 const char *chain_database_name(const struct part *database); /* "MySQL" */
-/* A wire into a component, which fails while that component is down. */
+/* Returns a wire into a component, which fails while that component is down. */
 struct ui_wire chain_wire(const struct frame_context *frame, unsigned side, const struct part *to,
                           bool flowing);
-/* The wire that leaves the client. */
+/* Returns the wire that leaves the client. */
 struct ui_wire chain_client_wire(const struct frame_context *frame, unsigned side);
-/* The client's box, with its acknowledged requests, and with its rate or its failures. */
+/* Returns the client's box, with its acknowledged requests, and with its rate or its failures. */
 struct ui_node chain_client(struct frame_context *frame, unsigned side, const char *title);
 /* Replaces a box's dots with a meter.  A few dots cannot show that a limit has been reached. */
 void chain_use_meter(struct ui_box *box);
-/* The CPU usage of a component's host. */
+/* Returns a meter for the CPU usage of a component's host. */
 struct ui_meter chain_cpu(struct frame_context *frame, unsigned side, const struct part *part,
                           bool hidden);
 

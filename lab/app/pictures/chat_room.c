@@ -1,4 +1,7 @@
-/* `view: phones`: the members of one chat room on their servers, and who got its last message. */
+/*
+ * `view: phones` shows the members of one chat room on their servers, and which of them received
+ * its last message.
+ */
 #include "lab/app/pictures/chat_room_history.h"
 
 enum phone_state {

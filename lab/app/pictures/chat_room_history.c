@@ -1,4 +1,7 @@
-/* A room's latest messages as columns: their IDs in the database, and what the phones show. */
+/*
+ * Draws a room's latest messages as columns, with their IDs in the database and what the phones
+ * show.
+ */
 #include "lab/app/pictures/chat_room_history.h"
 
 #include "lab/app/pictures/explore/shapes.h"
@@ -31,7 +34,7 @@ struct phone_group {
     uint64_t seats;
     int count;
     int offline_count;
-    uint32_t latest_id; /* Of the phone that is furthest behind. */
+    uint32_t latest_id; /* The latest ID of the phone that is furthest behind. */
 };
 
 struct grid {

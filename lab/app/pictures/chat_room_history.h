@@ -1,4 +1,4 @@
-/* `view: phones` in a world that stores its messages. */
+/* Draws `view: phones` for a world that stores its messages. */
 #ifndef LAB_APP_PICTURES_CHAT_ROOM_HISTORY_H
 #define LAB_APP_PICTURES_CHAT_ROOM_HISTORY_H
 

@@ -1,5 +1,7 @@
-/* `view: checks`: a load balancer's health checks of a dead server, and the requests sent to it.
- * If the balancer has a standby, the view shows which member of each tier serves the requests. */
+/*
+ * `view: checks` shows a load balancer's health checks of a dead server, and the requests sent to
+ * it. If the balancer has a standby, the view shows which member of each tier serves the requests.
+ */
 #include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/explore/explore.h"

@@ -71,7 +71,7 @@ static void add_route(const struct frame_context *frame, struct code_box *box, c
     }
     /* In Why, line numbers would clash with those of the callouts. */
     box->unnumbered |= as_method || (frame->bare && !is_still(frame));
-    /* Commands are longer than steps, and Why needs its words for the callouts. */
+    /* Commands are longer than steps, and the Why step needs the space for its callouts. */
     box->omits_means = frame->bare && shows_commands(frame);
     code_box_add(box, listings[0], listings[1]);
 }
@@ -197,7 +197,7 @@ static struct pool_usage pool_usage_of(const struct frame_context *frame, unsign
 {
     const struct look *look = frame->looks[side];
     struct pool_usage usage = {0};
-    if (frame->recorded) /* Fix shows the outcome, and the pool is only a means. */
+    if (frame->recorded) /* Fix shows only the outcome, so it leaves out the pool. */
         return usage;
     /* Every server has a pool, but it means nothing in a system without a database. */
     if (!chain_first(look, KIND_MYSQL) && !chain_first(look, KIND_MARIADB) &&
@@ -334,7 +334,8 @@ static void name_data(const struct frame_context *frame, const struct canvas *ca
         name_component(frame, canvas, area, frame->looks[0]->code.facts[i].keeper);
 }
 
-/* A process names the whole box.  A route names its own rows, and the last one also the border. */
+/* A process's callout area is the whole box. A route's area is its own rows, and the last
+ * route's includes the border. */
 static void name_code(const struct frame_context *frame, const struct canvas *canvas,
                       struct rect area, const struct code_box *box)
 {

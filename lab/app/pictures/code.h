@@ -1,4 +1,4 @@
-/* The text form of `view: code`, for --plain, screen readers and the static pages. */
+/* Prints `view: code` as text, for --plain, screen readers and the static pages. */
 #ifndef LAB_APP_PICTURES_CODE_H
 #define LAB_APP_PICTURES_CODE_H
 
@@ -6,8 +6,8 @@
 
 #define CODE_TEXT_BYTES 8192
 
-/* Appends the routes as the picture lists them.  Appends nothing if the stage has another picture.
- */
+/* Appends the routes as the picture lists them. Appends nothing if the frame has another
+ * picture. */
 void code_append_routes(struct text *to, const struct frame_context *frame);
 
 #endif

@@ -1,5 +1,7 @@
-/* Two pictures of where a database keeps its committed orders.  `view: commits` shows its memory,
- * its disk and any replica, and `view: semi-sync` shows the primary and its replica. */
+/*
+ * Draws two pictures of where a database keeps its committed orders. `view: commits` shows its
+ * memory, its disk and any replica, and `view: semi-sync` shows the primary and its replica.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/box_chain.h"
@@ -10,7 +12,7 @@
 enum { REPLICA_SECONDS = 75 };
 enum {
     MARKED_BOX_COLUMNS = 23, /* "COMMIT returns here" fits, and 2 more columns pad it. */
-    FULL_PATH_COLUMNS = 108  /* From this width on, the client has a box beside all three places. */
+    FULL_PATH_COLUMNS = 108  /* From this width on, the client has a box beside all three layers. */
 };
 
 static struct ui_dots order_dots(const struct frame_context *frame, unsigned side, int seconds,
@@ -90,7 +92,8 @@ static bool read_replication(const struct frame_context *frame, unsigned side,
     pair->unreplicated = look_number(look, pair->client, "acked_lost");
     if (!pair->unreplicated)
         pair->unreplicated = look_number(look, pair->primary, "at_risk_disk");
-    /* After earlier losses or a rebuild, only the replica's own row count shows what it lacks. */
+    /* After earlier losses or a rebuild, only the replica's own row count shows what it is
+     * missing. */
     int64_t lacking = pair->acked - look_number(look, pair->replica, "rows");
     if (frame->exploring && pair->replica->up &&
         (lacking < pair->unreplicated ||
@@ -99,9 +102,9 @@ static bool read_replication(const struct frame_context *frame, unsigned side,
     return true;
 }
 
-/* --- commits ---------------------------------------------------------------------------------- */
+/* --- view: commits ---------------------------------------------------------------------------- */
 
-/* The places that a commit reaches, in their order. */
+/* The storage layers that a commit reaches, in order. */
 enum commit_place { PLACE_PAGE_CACHE, PLACE_DISK, PLACE_REPLICA, COMMIT_PLACES };
 
 struct commit_path {
@@ -109,10 +112,10 @@ struct commit_path {
     struct writes writes;
     bool lost_power;
     bool syncs_each_commit;
-    bool marks_return; /* The picture marks the place that COMMIT waits for. */
+    bool marks_return; /* The picture marks the layer that COMMIT waits for. */
 };
 
-/* Beside a replica, the orders that a power cut takes from the primary need not be lost. */
+/* With a replica, the orders that the primary loses in a power cut may still survive. */
 static int64_t count_surviving_orders(const struct commit_path *path, const struct part *database)
 {
     int64_t rows = look_number(path->pair.look, database, "rows");
@@ -284,7 +287,7 @@ static void mark_return_place(struct frame_context *frame, const struct commit_p
         places[PLACE_REPLICA].box.lines[1] = "semi-sync " UI_WARN_BOLD("OFF");
 }
 
-/* Each place becomes a row, and its second line follows if there is room. */
+/* Each layer becomes a row, and its second line follows if there is room. */
 static void draw_place_rows(const struct frame_context *frame, struct canvas *canvas,
                             const struct ui_node *places, int count)
 {
@@ -356,7 +359,7 @@ static bool count_commits(struct frame_context *frame, unsigned side, struct tal
     return true;
 }
 
-/* --- semi-sync -------------------------------------------------------------------------------- */
+/* --- view: semi-sync -------------------------------------------------------------------------- */
 
 static const char *semi_sync_status(struct frame_context *frame, const struct replication *pair)
 {

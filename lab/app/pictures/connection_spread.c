@@ -1,4 +1,4 @@
-/* `view: people`: how a load balancer has spread long-lived connections over its servers. */
+/* `view: people` shows how a load balancer has spread long-lived connections over its servers. */
 #include "lab/app/pictures/endpoints.h"
 
 #define MIN_SERVER_COLUMNS 19 /* A box and the gap after it. */

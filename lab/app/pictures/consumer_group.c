@@ -8,7 +8,7 @@ enum { MAX_WORKERS = 4, MIN_CAPACITY = 5000, BOX_ROWS = 3 };
 struct member {
     const struct part *worker;
     struct look_share share;
-    bool unassigned; /* The share is that of the partitions which no worker owns. */
+    bool unassigned; /* `assignment` describes the partitions that no worker owns. */
 };
 
 struct group {

@@ -119,7 +119,8 @@ static struct ui_node make_queue_backlog_node(struct frame_context *stage, unsig
 static const char *format_consumer_summary(struct frame_context *stage, const struct consumers *all)
 {
     int64_t lost = all->look->status.values[STATUS_LOST];
-    if (lost && !stage->exploring) /* Explore runs on, so an old loss must not hide the present. */
+    /* Explore keeps running, so an old loss must not hide the current state. */
+    if (lost && !stage->exploring)
         return frame_context_amount(stage, STYLE_BAD, lost, "%s lost", "%s건 유실");
     if (!all->running)
         return SAY(UI_BAD_BOLD("stopped"), UI_BAD_BOLD("중지됨"));
@@ -195,7 +196,7 @@ bool consumers_draw_system(struct frame_context *stage, unsigned side, struct ca
     struct consumers all;
     if (!read_consumer_states(stage, side, &all) || (all.count < 2 && !stage->exploring))
         return false;
-    /* In a lower box, the summary would move down to the wire's row. */
+    /* In a shorter box, the summary would move down to the wire's row. */
     int rows = ui_max(all.count, MIN_CONSUMER_ROWS);
     bool has_rows = canvas->rows >= rows + 3;
     struct ui_node nodes[] = {

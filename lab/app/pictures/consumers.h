@@ -1,4 +1,6 @@
-/* The form of `view: orders` that shows how a queue's messages are spread over its workers. */
+/*
+ * Draws the form of `view: orders` that shows how a queue's messages are spread over its workers.
+ */
 #ifndef LAB_APP_PICTURES_CONSUMERS_H
 #define LAB_APP_PICTURES_CONSUMERS_H
 

@@ -1,5 +1,7 @@
-/* Three pictures of a server in front of a database.  `view: refill` shows a cold cache, `view:
- * pool` the connection pool, and `view: locks` the chain of waits in front of a table. */
+/*
+ * Draws three pictures of a server in front of a database. `view: refill` shows a cold cache,
+ * `view: pool` the connection pool, and `view: locks` the chain of waits in front of a table.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/box_chain.h"
@@ -54,7 +56,7 @@ static struct ui_node server_node(struct frame_context *frame, unsigned side,
     return node;
 }
 
-/* The wire that leaves the server for its database. */
+/* Returns the wire from the server to its database. */
 static struct ui_wire query_wire(const struct frame_context *frame, unsigned side,
                                  const struct shop *shop, const struct part *to)
 {
@@ -124,7 +126,7 @@ static struct ui_wire left_wire(const struct frame_context *frame, unsigned side
     return wire;
 }
 
-/* --- refill ----------------------------------------------------------------------------------- */
+/* --- view: refill ----------------------------------------------------------------------------- */
 
 static void draw_refill(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
@@ -169,7 +171,7 @@ static void draw_refill(struct frame_context *frame, unsigned side, struct canva
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 
-/* --- pool ------------------------------------------------------------------------------------- */
+/* --- view: pool ------------------------------------------------------------------------------- */
 
 enum { SATURATED_PERCENT = 80 };
 
@@ -249,7 +251,7 @@ static bool count_pool(struct frame_context *frame, unsigned side, struct tally 
     return true;
 }
 
-/* --- locks ------------------------------------------------------------------------------------ */
+/* --- view: locks ------------------------------------------------------------------------------ */
 
 enum { BLOCKER_COLUMNS = 20 };
 

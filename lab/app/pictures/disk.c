@@ -1,4 +1,6 @@
-/* `view: disk`: which acknowledged writes are only in memory, and which have reached the disk. */
+/*
+ * `view: disk` shows which acknowledged writes are only in memory, and which have reached the disk.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/endpoints.h"
@@ -15,8 +17,8 @@ struct scene {
     unsigned side;
     enum language language;
     const struct look *look;
-    /* The snapshot before the fault, because a dead process reports nothing. It equals `look` if
-     * there was no fault. */
+    /* The snapshot before the fault, because a dead process reports nothing. It equals the
+     * current snapshot if there was no fault. */
     const struct look *at_fault;
     const struct part *client, *redis;
     struct writes writes;
@@ -56,7 +58,7 @@ static int64_t compute_shared_dot_capacity(struct frame_context *frame, uint64_t
     return max;
 }
 
-/* --- memory and disk -------------------------------------------------------------------------- */
+/* --- Memory and disk -------------------------------------------------------------------------- */
 
 static const char *memory_line(const struct scene *scene, int columns)
 {

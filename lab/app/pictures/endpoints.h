@@ -20,7 +20,7 @@ struct endpoints {
     const struct look *look;
     const struct part *client, *server, *client_host, *server_host;
 };
-/* Takes the last client, because a question adds its own to those of the lesson.  Returns false if
+/* Uses the last client, because a question adds its own to those of the lesson. Returns false if
  * no client calls anything. */
 bool endpoints_find(const struct look *look, struct endpoints *ends);
 /* The same, but draws the default picture if there are none. */
@@ -33,11 +33,11 @@ bool endpoints_are_busy(const struct endpoints *ends);
 /* Returns the packets that were captured in a case, or NULL before the first one. */
 const struct ladder_side *endpoints_capture(const struct frame_context *stage, unsigned side);
 
-/* A box with its `name` in views.def, and its host as the tag.  It is red and names its state while
- * the process is down. */
+/* Returns a box with its `name` in views.def, and its host as the tag. It is red and names its
+ * state while the process is down. */
 struct ui_box endpoint_box(const struct frame_context *stage, unsigned side,
                            const struct part *part, const char *name, const char *title);
-/* The app and the server before a guess, with `unknown` as the app's line. */
+/* Draws the app and the server before a guess, with `unknown` as the app's line. */
 void endpoints_draw_question(struct frame_context *stage, unsigned side, struct canvas *canvas,
                              const struct endpoints *ends, const char *unknown);
 /* Writes a label and, at the right end, its value.  The value stays if only one of them fits. */

@@ -1,5 +1,8 @@
-/* `view: fan-out`: the Redis writes of a post and the reads of a feed. If a queue's consumers do
- * the writes, the picture shows what waits in each consumer instead of the authors and readers. */
+/*
+ * `view: fan-out` shows the Redis writes of a post and the reads of a feed. If a queue's consumers
+ * do the writes, the picture shows the posts that wait in each consumer instead of the authors and
+ * readers.
+ */
 #include <stdbool.h>
 #include <stdint.h>
 

@@ -1,6 +1,6 @@
 /*
- * `view: ids`: the keys that were inserted, over time, below a thin line for the highest one.
- * The keys of several databases stay too close for that scale, so ids_latest.c lists them instead.
+ * `view: ids` plots the inserted keys over time, below a thin line for the highest one. The keys of
+ * several databases stay too close for that scale, so ids_latest.c lists them instead.
  */
 #include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/ids_latest.h"
@@ -66,7 +66,7 @@ static void id_highest_draw(struct canvas *canvas, const struct id_plot *plot, u
     }
 }
 
-/* The part reaches down to the time axis, so that a callout does not split the plot. */
+/* The callout area reaches down to the time axis, so that a callout does not split the plot. */
 static void id_marks_draw(struct canvas *canvas, const struct id_plot *plot, enum id_class id_class)
 {
     int first = -1;

@@ -166,8 +166,8 @@ static struct id_lanes draw_database_lanes(struct frame_context *stage, unsigned
     return lanes;
 }
 
-/* Failures are only sampled, so those of the interval around this time need a side: they came
- * first if an outage was already under way, and otherwise they came last. */
+/* Failures are only sampled, so those in the interval around this time must be placed before or
+ * after it. They count as earlier if an outage was already in progress, and otherwise as later. */
 static int64_t count_failures_before(const struct look *look, uint64_t time_ns)
 {
     const struct status_history *history = &look->tracks.status;
@@ -228,7 +228,8 @@ void draw_latest_generated_ids(struct frame_context *stage, unsigned side, struc
         lane_ends[id->source] = starts[id->id_class] - 1;
         end -= ui_min(ui_width(text) + 1, max_step);
     }
-    /* A part covers the legend and all lanes, because an ID means nothing without its neighbors. */
+    /* A callout area covers the legend and all lanes, because an ID means nothing without its
+     * neighbors. */
     for (int i = 0; i < ID_CLASSES; i++)
         if (ids->counts[i] > 0)
             ui_parts_add(canvas,

@@ -1,4 +1,4 @@
-/* `view: ids` for a route that inserts into several databases. */
+/* Draws `view: ids` for a route that inserts into several databases. */
 #ifndef LAB_APP_PICTURES_IDS_LATEST_H
 #define LAB_APP_PICTURES_IDS_LATEST_H
 
@@ -6,8 +6,8 @@
 #include "lab/session/snapshot/generated_ids.h"
 #include "lab/tui/canvas/canvas.h"
 
-/* How both forms of the view show a class of IDs.  The plot has `mark`, and the list has
- * `prefix`, because a circle before a number reads as a zero.  `part` is the name for a callout. */
+/* How both forms of the view show a class of IDs. The plot has `mark`, and the list has
+ * `prefix`, because a circle before a number reads as a zero. */
 struct id_look {
     enum style style;
     const char *mark, *prefix, *part;

@@ -1,4 +1,7 @@
-/* `view: keys`: the MSET in a question's `at=`, the hash slot of each key, and the node's reply. */
+/*
+ * `view: keys` shows the MSET in a question's `at=`, the hash slot of each key, and the node's
+ * reply.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/redis.h"

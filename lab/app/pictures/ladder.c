@@ -1,4 +1,4 @@
-/* `view: ladder`: the packets of one exchange between an app and a server, one row each. */
+/* `view: ladder` shows the packets of one exchange between an app and a server, one row each. */
 #include <string.h>
 
 #include "lab/app/history/ladders.h"
@@ -8,7 +8,7 @@
 
 #define MAX_PACKETS 32
 
-/* Packets are left out from the first kind on, until the rest fit. */
+/* Packets are left out by kind, in this order, until the rest fit. */
 enum packet_kind { PACKET_LAST_ACK, PACKET_HANDSHAKE_ACK, PACKET_CLOSE, PACKET_ESSENTIAL };
 
 struct packet {

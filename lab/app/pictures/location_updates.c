@@ -1,4 +1,7 @@
-/* `view: taxi`: a taxi's latest position on one road, and what a rider's phone shows on another. */
+/*
+ * `view: taxi` shows a taxi's latest position on one road, and the position on a rider's phone on
+ * another.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/endpoints.h"
@@ -119,7 +122,7 @@ static void footer_draw(struct frame_context *stage, unsigned side, struct canva
         ui_right(canvas, row, canvas->columns, STYLE_MUTED, legend);
 }
 
-/* The two HTTP messages that open a WebSocket (RFC 6455), and the frames that follow them. */
+/* Draws the two HTTP messages that open a WebSocket (RFC 6455), and the frames that follow them. */
 static void draw_upgrade(struct frame_context *stage, struct canvas *canvas)
 {
     const bool is_wide = canvas->columns >= 72;

@@ -134,7 +134,8 @@ static void group_draw(struct map *map, struct canvas *canvas, const struct map_
     }
 }
 
-/* Places the `kept` most urgent names like words in a paragraph; returns whether they fit. */
+/* Places the `kept_count` most urgent names like words in a paragraph, and returns whether they
+ * fit. */
 static bool names_place(struct map *map, struct canvas *canvas, int kept, bool draw)
 {
     int row = 0, column = 0, more = kept < map->count ? 4 : 0;
@@ -208,7 +209,7 @@ void map_show(struct frame_context *frame, struct canvas *canvas, struct rect ar
         map_paint(map, &part);
         ui_part_end(&part, canvas, area);
     }
-    if (!canvas->parts) /* Recorded picture parts still point to the stage's strings. */
+    if (!canvas->parts) /* The recorded callout areas still point to the frame's strings. */
         frame_context_rewind(frame, used);
 }
 

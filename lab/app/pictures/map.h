@@ -1,5 +1,6 @@
 /*
- * The system diagram, which shows any system as columns of components, starting with its clients.
+ * Draws the system diagram, which shows any system as columns of components, starting with its
+ * clients.
  */
 #ifndef LAB_APP_PICTURES_MAP_H
 #define LAB_APP_PICTURES_MAP_H
@@ -15,7 +16,7 @@ struct map_marks {
     int cursor;      /* The index of the selected name, or -1. */
 };
 
-/* How much the user may know about a component. */
+/* How much of a component the user may see. */
 enum map_knowledge {
     MAP_KNOWN,
     MAP_NAME_ONLY, /* Its box has only its name and kind, and its wires show no state. */
@@ -24,7 +25,7 @@ enum map_knowledge {
 
 /* A zeroed struct shows everything and selects nothing. */
 struct map_options {
-    unsigned side;        /* The stage's case, when two are compared. */
+    unsigned side;        /* The index of the frame's case, when two are compared. */
     const char *selected; /* A component or a host.  It stays visible at every size. */
     bool hosts;           /* Each box names its host, if there is room. */
     /* Each box shows its main setting, and omits what the status bar or other boxes already say. */
@@ -42,8 +43,8 @@ struct map_options {
 /* Draws the system into any area.  A click on a component is a SPOT_PART. */
 void map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,
               const struct map_options *options);
-/* The rows that map_show uses of an area with `columns` and `max_rows`.  Faults and changing
- * numbers do not change it. */
+/* Returns the rows that map_draw uses of an area with `columns` and `max_rows`. Faults and
+ * changing numbers do not change it. */
 int map_height(struct frame_context *frame, int columns, int max_rows,
                const struct map_options *options);
 

@@ -18,7 +18,7 @@ static const char *text_of(const struct map_box *box, const char *metric)
     return figure && figure->known && !figure->hidden ? figure->value.words : "";
 }
 
-/* A counter's growth in the last second. */
+/* Returns a counter's growth in the last second. */
 static int64_t rate_of(const struct map_box *box, const char *metric)
 {
     struct track track;
@@ -31,7 +31,7 @@ static bool is_hidden(const struct map_box *box, const char *metric)
     return figure && figure->hidden;
 }
 
-/* --- kinds ------------------------------------------------------------------------------------ */
+/* --- Facts for each kind of component --------------------------------------------------------- */
 
 static void meter_set(const struct map_box *box, const char *label, int percent, bool hidden,
                       enum style style)
@@ -57,7 +57,7 @@ static void cpu_meter_set(const struct map_box *box)
                   box->look->status.hidden[STATUS_CAPACITY], 0);
 }
 
-/* The calls that its own rate limiter or bulkhead has rejected. */
+/* Adds the calls that the component's own rate limiter or bulkhead has rejected. */
 static void limited_add(const struct map_box *box)
 {
     int64_t limited = number_of(box, "rate_limited") + number_of(box, "bulkhead_full");
@@ -74,7 +74,7 @@ int map_count_clients(const struct look *look)
     return clients;
 }
 
-/* The requests that a client sent in the last second. */
+/* Returns the requests that a client sent in the last second. */
 static int64_t client_load(const struct map_box *box)
 {
     struct track track; /* An exported chart has no tracks. */
@@ -237,7 +237,7 @@ static bool replica_add(const struct map_box *box)
     return true;
 }
 
-/* Whether a server with a cache calls it.  A store is then that cache. */
+/* Whether a server with a cache calls this component. A Redis server is then that cache. */
 static bool has_caching_caller(const struct map_box *box)
 {
     for (const struct look_call *call = box->look->calls;

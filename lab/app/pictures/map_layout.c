@@ -1,13 +1,13 @@
 /*
- * The diagram's layout.  Each tier is a column of boxes.  With too few rows the boxes lose lines
- * and then share a frame, and with too few columns only rows of names remain.  The layout depends
- * on the system's structure alone, so that no fault moves a box.
+ * Lays out the diagram. Each tier is a column of boxes. With too few rows the boxes lose lines and
+ * then share a frame, and with too few columns only rows of names remain. The layout depends on the
+ * system's structure alone, so that no fault moves a box.
  */
 #include "lab/app/pictures/map_layout.h"
 
 #include <stdlib.h>
 
-enum { MIN_WIRE = 3, MAX_LINES = 3, WITHOUT_CLIENTS = 16 /* extends enum topology_fold */ };
+enum { MIN_WIRE = 3, MAX_LINES = 3, WITHOUT_CLIENTS = 16 /* Extends enum topology_fold. */ };
 
 struct map_node *map_node_of(struct map *map, uint32_t id)
 {
@@ -70,7 +70,7 @@ static void grow(int *sizes, const int *preferred, int count, int *spare)
     }
 }
 
-/* --- columns ---------------------------------------------------------------------------------- */
+/* --- Columns ---------------------------------------------------------------------------------- */
 
 /* Returns the available percentage of the preferred width, or 0 if the tiers do not fit. */
 static int distribute_map_columns(struct map *map, int columns)
@@ -116,9 +116,9 @@ static int distribute_map_columns(struct map *map, int columns)
     return ui_min(100, 100 * columns / preferred_total);
 }
 
-/* --- rows ------------------------------------------------------------------------------------- */
+/* --- Rows ------------------------------------------------------------------------------------- */
 
-/* Sets each lane's preferred height to `each` rows per component of its longest tier plus
+/* Sets each lane's preferred height to `rows_each` rows per component of its longest tier plus
  * `extra`, and returns the sum. */
 static int compute_preferred_lane_rows(const struct map *map, int each, int extra, int *preferred)
 {
@@ -191,7 +191,7 @@ static int group_size(const struct map *map, struct map_group *group, int rows, 
     return 10 * ui_min(each - 2, 2) * group->count;
 }
 
-/* The mean row of the wires that lead to the group, or else `fallback`. */
+/* Returns the mean row of the wires that lead to the group, or else `fallback`. */
 static int callers_row(struct map *map, const struct map_group *group, int fallback)
 {
     int sum = 0, count = 0;

@@ -31,7 +31,8 @@ struct map {
     struct frame_context *stage;
     const struct look *look;
     const struct map_options *options;
-    struct map_node nodes[LOOK_PARTS]; /* By the index of the part; hosts have no `part`. */
+    /* Indexed like the snapshot's components. A host's node has no component. */
+    struct map_node nodes[LOOK_PARTS];
     struct map_node *order[LOOK_PARTS];
     struct map_group groups[LOOK_PARTS];
     int count, group_count, lanes, tiers;
@@ -53,7 +54,7 @@ struct map_box {
     bool is_concise; /* As in struct map_options. */
 };
 
-/* Adds its state, its meter and its lines. */
+/* Adds the box's state, its meter and its lines. */
 void map_box_fill(const struct map_box *box, const struct map_options *options,
                   const struct needs *needs);
 
@@ -61,11 +62,11 @@ int map_count_clients(const struct look *look);
 /* Returns the component that the box's component replicates, or NULL. */
 const struct part *map_find_primary(const struct map_box *box);
 
-/* Fills `nodes` from the first three members. */
+/* Fills `nodes` from the first three members of the map. */
 void map_nodes_take(struct map *map);
 /* Chooses the arrangement that shows the most, and places the components in it. */
 void map_layout(struct map *map, int columns, int max_rows);
-/* Whether the node is one of the `kept` most urgent ones. */
+/* Whether the node is one of the `kept_count` most urgent ones. */
 bool map_is_kept(struct map_node *const *nodes, int count, int index, int kept);
 /* NULL if the component is not in the diagram. */
 struct map_node *map_node_of(struct map *map, uint32_t id);

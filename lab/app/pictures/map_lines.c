@@ -6,9 +6,9 @@
 #include "lab/session/snapshot/metric_history.h"
 #include "sim/net/sql.h"
 
-/* --- lines ------------------------------------------------------------------------------------ */
+/* --- Lines ------------------------------------------------------------------------------------ */
 
-/* Replaces the # in `words` with the value, or else styles all of the words. */
+/* Replaces the # in `format` with the value, or else styles the whole text. */
 static const char *with_value(const struct map_box *box, const char *words, enum style style,
                               const char *value)
 {
@@ -53,7 +53,7 @@ void map_line_add(const struct map_box *box, enum style style, const char *value
     map_topic_add(box, UI_TOPIC_OTHER, style, value, words, short_words);
 }
 
-/* --- facts that come straight from a metric --------------------------------------------------- */
+/* --- Facts that come directly from a metric --------------------------------------------------- */
 
 #define ANY_KIND KIND_COUNT
 #define SQL      KIND_POSTGRES /* This also covers MySQL and MariaDB. */

@@ -6,7 +6,7 @@
 
 #include "lab/session/snapshot/text_settings.h"
 
-/* Returns the word of a parameter that is a choice, as the real program spells it. */
+/* Returns the value of a choice parameter, as the real program spells it. */
 static const char *format_choice_parameter(const struct map_box *box, const char *parameter)
 {
     const struct kind *kind = catalog[box->part->kind];

@@ -1,4 +1,4 @@
-/* The diagram's wires, which show the state of each call. */
+/* Draws the diagram's wires, which show the state of each call. */
 #include "lab/app/pictures/map_layout.h"
 
 #include <stdlib.h>
@@ -121,7 +121,7 @@ static void vertical_draw(struct canvas *canvas, const struct map_wire *wire)
                                              : "▲");
 }
 
-/* --- between two tiers ------------------------------------------------------------------------ */
+/* --- Wires between two tiers ------------------------------------------------------------------ */
 
 struct gap {
     struct map_wire wires[LOOK_CALLS];
@@ -146,7 +146,8 @@ static void bundles_take(struct gap *gap)
     }
 }
 
-/* The column of the wire's vertical line.  Bundles of one lane get different ones if they can. */
+/* Returns the column of the wire's vertical line. Bundles of one lane get different ones if they
+ * can. */
 static int turn_of(const struct gap *gap, const struct map_wire *wire)
 {
     int turn = gap->columns < 7 ? (gap->columns - 1) / 3 : (gap->columns - 3) / 2;
@@ -156,7 +157,7 @@ static int turn_of(const struct gap *gap, const struct map_wire *wire)
     return turn;
 }
 
-/* Adds a path that goes right to the column `turn`, up or down, and right again. */
+/* Adds a path that goes right to the column `bend`, up or down, and right again. */
 static void path_add(struct gap *gap, int from_row, int to_row, int turn)
 {
     for (int i = 0; i <= turn; i++)
@@ -169,7 +170,7 @@ static void path_add(struct gap *gap, int from_row, int to_row, int turn)
         gap->cells[to_row * gap->columns + i] |= i > turn ? LEFT | RIGHT : RIGHT;
 }
 
-/* The most active state of the wires that start at `from` or end at `to`. */
+/* Returns the most active state of the wires that start at `from` or end at `to`. */
 static enum ui_wire_state state_at(const struct gap *gap, const struct map_node *from,
                                    const struct map_node *to)
 {

@@ -1,4 +1,7 @@
-/* `view: ports`, `view: time-wait` and `view: connections`: the sockets at both ends of TCP. */
+/*
+ * `view: ports`, `view: time-wait` and `view: connections` show the sockets at both ends of a TCP
+ * connection.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/endpoints.h"

@@ -78,7 +78,7 @@ static struct ui_node worker_node(struct frame_context *frame, unsigned side,
     return node;
 }
 
-/* --- orders ----------------------------------------------------------------------------------- */
+/* --- view: orders ----------------------------------------------------------------------------- */
 
 struct storage {
     int64_t memory, disk, lost;
@@ -166,7 +166,7 @@ static bool count_orders(struct frame_context *frame, unsigned side, struct tall
     return true;
 }
 
-/* --- mails ------------------------------------------------------------------------------------ */
+/* --- view: mails ------------------------------------------------------------------------------ */
 
 static struct ui_node customers_node(struct frame_context *frame, const struct broker *broker)
 {

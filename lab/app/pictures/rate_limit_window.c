@@ -1,4 +1,6 @@
-/* `view: window`: requests over time, with those that passed above the axis and the others below.
+/*
+ * `view: window` shows requests over time, with those that passed above the axis and the others
+ * below.
  */
 #include <string.h>
 

@@ -66,7 +66,7 @@ static const char *client_number(struct frame_context *frame, const struct look 
                                frame_context_count(frame, look_number(look, client, metric)));
 }
 
-/* The rate, or the failures while no request succeeds. */
+/* Returns the rate, or the failures while no request succeeds. */
 static const char *client_note(struct frame_context *frame, unsigned side,
                                const struct part *client)
 {

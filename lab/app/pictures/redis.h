@@ -8,17 +8,18 @@
 #include "lab/app/pictures/picture.h"
 #include "lab/tui/ui/diagram.h"
 
-/* Formats a string in the stage's language.  It lasts as long as the stage. */
+/* Formats a string in the frame's language. It is valid as long as the frame is. */
 #define LOCALIZED(frame, en, ko, ...)                                                              \
     frame_context_print(frame, tr((frame)->model->language, en, ko), __VA_ARGS__)
 
 const char *redis_number(struct frame_context *frame, enum style style, int64_t number);
-/* "1,480 orders" or "1,480건", with only the number in the style. */
+/* Formats an amount such as "1,480 orders", with only the number in the style. */
 const char *redis_amount(struct frame_context *frame, enum style style, int64_t number);
-/* The unit for the legend of a box's dots. */
+/* Returns the unit for the legend of a box's dots. */
 const char *redis_dot_unit(struct frame_context *frame);
 
-/* The first master of the scenario, even if it has since been replaced.  NULL if there is none. */
+/* Returns the first master of the scenario, even if it has since been replaced, or NULL if there
+ * is none. */
 const struct part *redis_first_master(const struct look *look);
 bool redis_has_role(const struct look *look, const struct part *server, const char *role);
 /* Whether a running cluster node replies CLUSTERDOWN.  It is false while a question hides that. */

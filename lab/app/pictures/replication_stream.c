@@ -1,4 +1,4 @@
-/* `view: line`: a master, its replica, and the writes that are in flight between them. */
+/* `view: line` shows a master, its replica, and the writes that are in flight between them. */
 #include <string.h>
 
 #include "lab/app/pictures/endpoints.h"
@@ -8,7 +8,7 @@
 
 struct replication {
     const struct part *master, *replica; /* Their roles at the start. */
-    bool promoted, broken;               /* broken: the writes in flight will never arrive. */
+    bool promoted, broken;               /* `broken` means that the writes in flight will never arrive. */
     bool syncing;                        /* The replica is waiting for a snapshot. */
     bool restarted_empty;                /* The master came back without its data. */
     bool master_flushed, replica_flushed;

@@ -1,4 +1,4 @@
-/* `view: stairs`: the latest requests of an app as bars, split into handshake and request. */
+/* `view: stairs` shows the latest requests of an app as bars, split into handshake and request. */
 #include <stdio.h>
 
 #include "lab/app/pictures/endpoints.h"

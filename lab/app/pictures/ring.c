@@ -1,6 +1,6 @@
 /*
- * `view: ring`: a lane for each server of a load balancer.  A lane has the hashes that lead to its
- * server, and then the server's users or its load.
+ * `view: ring` shows a lane for each server of a load balancer. A lane has the hashes that lead to
+ * its server, and then the server's users or its load.
  */
 #include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/endpoints.h"
@@ -131,7 +131,7 @@ static void ring_draw_hot_key(const struct ring_picture *picture, int owner_row)
     ui_text(canvas, row, column + 1, 0, STYLE_WARN | STYLE_BOLD,
             UI_FIT(room, PRINT(" %s: one IP, one hash ", " %s: IP 하나, 해시 값 하나 ", name),
                    frame_context_print(stage, " %s ", name)));
-    /* A callout's arrow is two columns from the left edge of its part. */
+    /* A callout's arrow is two columns from the left edge of its area. */
     ui_parts_add(canvas, (struct rect){row, column - 2, lanes.row + lanes.rows - row, 3}, "hot-key",
                  NULL);
 }
@@ -363,7 +363,8 @@ static void ring_draw(struct frame_context *stage, unsigned side, struct canvas 
         .is_ring = ring->owners.policy == BALANCER_CONSISTENT,
         .is_wide = canvas->columns >= RING_WIDE_COLUMNS,
         .shows_load = ring->hot_client || ring->owners.user_count == 0};
-    /* Before a guess, only a ring at rest is shown, because anything else reveals the answer. */
+    /* Before a guess, only a ring that has not changed and has no hot key is shown, because
+     * anything else reveals the answer. */
     if (!stage->open || (picture.is_ring && !picture.previous && !picture.hot))
         ring_read_servers(&picture, side);
     if (!picture.count) {

@@ -1,6 +1,7 @@
 /*
- * The single points of failure that the sandbox's diagram marks. The search of `outage spof` runs
- * in the background on the system as it would be saved, so faults and the clock do not affect it.
+ * Finds the single points of failure that the sandbox's diagram marks. The search of `outage spof`
+ * runs in the background on the system as it would be saved, so faults and the clock do not affect
+ * it.
  */
 #ifndef LAB_APP_PICTURES_SANDBOX_SPOFS_H
 #define LAB_APP_PICTURES_SANDBOX_SPOFS_H

@@ -115,8 +115,8 @@ static void draw_inherited_picture(struct frame_context *frame, struct canvas *c
     frame->picture = kept->picture;
     frame->unit = kept->unit ? kept->unit : unit;
     frame->exploring = kept->exploring;
-    /* The sandbox runs on after the experiment's end, so a time axis has to grow. A picture of
-     * packets extends its own axis, and only as far as there are packets. */
+    /* The sandbox keeps running after the experiment's end, so a time axis has to grow. A
+     * picture of packets extends its own axis, and only as far as there are packets. */
     bool grows = kept->span_ns && !(kept->picture->records & RECORDS_WIRE);
     frame->span_ns = grows ? max_u64(kept->span_ns, frame->looks[0]->now_ns) : kept->span_ns;
     frame->max_at_risk = kept->max_at_risk;

@@ -8,7 +8,7 @@
 #include "lab/app/model/actions.h"
 #include "lab/app/pictures/map.h"
 
-/* A picture, and the members of struct frame_context that give it the same look as before. */
+/* A picture, and the members of struct frame_context that make it appear as it did before. */
 struct kept_picture {
     const struct picture *picture;
     const char *unit; /* A string that outlives the lesson, or NULL. */
@@ -24,7 +24,7 @@ void sandbox_reset_view(struct model *model);
 void sandbox_update_view_after_edit(struct model *model);
 unsigned sandbox_get_recording_flags(const struct model *model); /* For struct screen. */
 
-/* These take the place of map_height and map_show. */
+/* These replace map_height and map_draw. */
 int sandbox_measure_system_height(struct frame_context *frame, int columns, int max_rows,
                                   const struct map_options *options);
 void sandbox_draw_system(struct frame_context *frame, struct canvas *canvas, struct rect area,

@@ -1,4 +1,7 @@
-/* `view: sentinels` shows a failover, and `view: masters` an old master that resumes after one. */
+/*
+ * `view: sentinels` shows a failover, and `view: masters` shows an old master that resumes after
+ * one.
+ */
 #include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map.h"
@@ -141,7 +144,7 @@ static void draw_failover(struct frame_context *frame, unsigned side, struct can
     redis_draw_row(canvas, nodes, 3 + wide - !group.sentinels);
 }
 
-/* --- two masters ------------------------------------------------------------------------------ */
+/* --- view: masters ---------------------------------------------------------------------------- */
 
 /* Returns the writes that only the old master has, or that it discarded when it was demoted. */
 static int64_t diverged_writes(const struct look *look, const struct group *group, bool *demoted)

@@ -1,4 +1,6 @@
-/* `view: walls` and `view: server`: a server's users, its queue, and a meter for each resource. */
+/*
+ * `view: walls` and `view: server` show a server's users, its queue, and a meter for each resource.
+ */
 #include "lab/app/pictures/endpoints.h"
 #include "lab/course/lesson/lesson.h"
 
@@ -154,7 +156,8 @@ static void hidden_list_draw(struct canvas *canvas, struct rect area, const stru
     }
 }
 
-/* The meters keep their order, and those with the lowest priority go if not all of them fit. */
+/* The meters keep their order, and those with the lowest priority are dropped if not all of them
+ * fit. */
 static void meters_draw(struct frame_context *stage, const struct system *system,
                         struct canvas *canvas, struct rect area)
 {
@@ -214,7 +217,8 @@ static int64_t users_waiting(const struct system *system)
     return stuck ? look_number(system->look, system->users, "connecting") : 0;
 }
 
-/* The users of a server that gets no requests: connected, still trying, or timed out. */
+/* Returns the box for the users of a server that gets no requests: connected, still trying, or
+ * timed out. */
 static struct ui_node connecting_users(struct frame_context *stage, const struct system *system,
                                        bool tall)
 {

@@ -1,5 +1,8 @@
-/* `view: slots`: the masters of a Redis Cluster, and which of them serve their share of the keys.
- * A master with `maxmemory` also shows its keys against that limit, and so does a single Redis. */
+/*
+ * `view: slots` shows the masters of a Redis Cluster, and which of them serve their share of the
+ * keys. A master with `maxmemory` also shows its keys against that limit, and so does a single
+ * Redis.
+ */
 #include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map.h"

@@ -1,5 +1,8 @@
-/* Two pictures of a server's queue and thread pool.  `view: lanes` shows which limit is reached
- * first, and `view: storm` shows the retries and the requests that the client has abandoned. */
+/*
+ * Draws two pictures of a server's queue and thread pool. `view: lanes` shows which limit is
+ * reached first, and `view: storm` shows the retries and the requests that the client has
+ * abandoned.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/box_chain.h"
@@ -54,7 +57,7 @@ static struct ui_node threads_node(struct frame_context *frame, unsigned side,
     return node;
 }
 
-/* --- lanes ------------------------------------------------------------------------------------ */
+/* --- view: lanes ------------------------------------------------------------------------------ */
 
 /* Returns the first second in which a watched metric reached the amount, or 0. */
 static int reached_at(const struct look *look, const struct part *part, const char *metric,
@@ -131,7 +134,7 @@ static void draw_lanes(struct frame_context *frame, unsigned side, struct canvas
     ui_chain(canvas, ui_whole(canvas), nodes, api_ms > 0 ? 4 : 3);
 }
 
-/* --- storm ------------------------------------------------------------------------------------ */
+/* --- view: storm ------------------------------------------------------------------------------ */
 
 /* Describes the circuit breaker, or else the rate limiter, or returns NULL. */
 static const char *client_guard(struct frame_context *frame, const struct look *look,

@@ -1,4 +1,6 @@
-/* `view: protocols` and `view: traffic`: one number for each of up to four variants, on one scale.
+/*
+ * `view: protocols` and `view: traffic` show one number for each of up to four variants, on one
+ * scale.
  */
 #include "lab/app/model/variants.h"
 #include "lab/app/pictures/endpoints.h"

@@ -1,4 +1,7 @@
-/* `view: zones`: what runs in each availability zone, and whether a majority of voters is left. */
+/*
+ * `view: zones` shows what runs in each availability zone, and whether a majority of voters is
+ * left.
+ */
 #include <string.h>
 
 #include "lab/app/pictures/map.h"
@@ -10,7 +13,7 @@ enum member_role { MASTERS, SENTINELS, REPLICAS, OTHERS, ROLES };
 struct zone {
     const char *name, *members[ROLES];
     int lines;
-    bool powered, rejects; /* rejects: one of its masters replies CLUSTERDOWN. */
+    bool powered, rejects; /* `rejects` means that one of its masters replies CLUSTERDOWN. */
 };
 
 struct layout {

@@ -128,7 +128,7 @@ static bool wait_for_page_ack(struct printer *printer)
     return true;
 }
 
-/* --- the prompt ------------------------------------------------------------------------------- */
+/* --- The prompt ------------------------------------------------------------------------------- */
 
 static void print_new_incident_messages(struct printer *printer)
 {

@@ -1,4 +1,4 @@
-/* The line-based on-call mode, for screen readers, pipes and scripts. */
+/* Runs the line-based on-call mode, for screen readers, pipes and scripts. */
 #ifndef LAB_APP_PLAIN_PLAIN_ON_CALL_H
 #define LAB_APP_PLAIN_PLAIN_ON_CALL_H
 

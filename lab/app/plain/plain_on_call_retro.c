@@ -10,8 +10,8 @@
 #define MAX_RETRO_MOMENTS   256
 #define MAX_RETRO_RESPONSES 32
 
-/* Prints the timeline. With `faults`, it prints only the faults, which were hidden before the
- * questions. */
+/* Prints the timeline. With `faults_only`, it prints only the faults, which were hidden before
+ * the questions. */
 static void print_retro_timeline(struct oncall *oncall, enum language language, bool faults)
 {
     static struct oncall_moment moments[MAX_RETRO_MOMENTS];

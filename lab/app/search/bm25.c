@@ -6,8 +6,8 @@
 
 #include "lab/base/files/alloc.h"
 
-#define SATURATION    1.3 /* BM25's k1. */
-#define LENGTH_EFFECT 0.6 /* BM25's b. */
+#define SATURATION    1.3 /* Term frequency saturation. */
+#define LENGTH_EFFECT 0.6 /* Document length normalization. */
 
 struct insertion {
     struct bm25_index *index;

@@ -1,4 +1,4 @@
-/* The texts of lessons, answers and experiments that search reads, each with its weight. */
+/* Lists the texts of lessons, answers and experiments that search indexes, each with its weight. */
 #ifndef LAB_APP_SEARCH_CORPUS_H
 #define LAB_APP_SEARCH_CORPUS_H
 

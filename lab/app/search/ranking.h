@@ -14,7 +14,8 @@
 /* A score of 0 means no match. The indexes are those of home's lessons and experiments. */
 struct ranking {
     struct token_set query;
-    double rarities[TOKEN_SET_MAX]; /* One for each of the query's tokens. */
+    /* The inverse document frequency of each of the query's tokens. */
+    double rarities[TOKEN_SET_MAX];
     double best;                    /* The highest score of a lesson or an experiment. */
     double lessons[HOME_LESSONS];
     double keyword_scores[HOME_LESSONS]; /* The part that a lesson's subject contributes. */

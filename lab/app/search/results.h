@@ -1,4 +1,4 @@
-/* The results of a search. */
+/* Defines the results of a search. */
 #ifndef LAB_APP_SEARCH_RESULTS_H
 #define LAB_APP_SEARCH_RESULTS_H
 
@@ -39,7 +39,7 @@ struct found {
     bool is_not_simulated; /* Without it, a note leads to a world that shows the topic. */
     struct found_row rows[FOUND_MAX];
     uint32_t count, cursor;
-    bool more; /* Only the best FOUND_MAX results were kept. */
+    bool more; /* Only the best SEARCH_RESULTS_MAX results were kept. */
 };
 
 /* Returns the results that the screen shows. */

@@ -1,4 +1,4 @@
-/* The snapshots and charts of the variants. */
+/* Maintains the snapshots and charts of the variants. */
 #ifndef LAB_APP_TWINS_LOOK_H
 #define LAB_APP_TWINS_LOOK_H
 

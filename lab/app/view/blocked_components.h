@@ -10,8 +10,8 @@
 struct needs {
     const struct look *look;
     bool broken[LOOK_PARTS]; /* The component is down or lacks a dependency. */
-    /* For each call, the indexes of the dependent component (`by`) and of its dependency (`of`).
-     * `by` is LOOK_PARTS if the call is not a dependency. */
+    /* For each call, the indexes of the dependent component and of its dependency. `dependent`
+     * is LOOK_PARTS if the call is not a dependency. */
     uint16_t by[LOOK_CALLS], of[LOOK_CALLS];
 };
 void needs_take(struct needs *needs, const struct look *look);

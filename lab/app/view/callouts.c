@@ -27,11 +27,11 @@ struct plan {
     struct pointer pointers[PICTURE_MAX_CALLOUTS];
     int count;
     unsigned side; /* The case that is drawn, or OFFSCREEN_ALL_SIDES. */
-    int height;    /* The rows of the sketch.  In a list, 0 leaves out the minor lines. */
+    int height;    /* The rows of the offscreen picture. In a list, 0 leaves out the minor lines. */
     struct offscreen sketch;
 };
 
-/* --- Finding the parts ------------------------------------------------------------------------ */
+/* --- Finding the targets ---------------------------------------------------------------------- */
 
 static bool names_case(const struct picture_callout *callout)
 {
@@ -232,8 +232,8 @@ static bool is_covered(const struct offscreen *sketch, const struct pointer *poi
     return false;
 }
 
-/* Leads from the part down to the row above its number.  If something else is drawn in between,
- * the number is repeated on the part's border instead. */
+/* Draws the arrow from the target down to the row above its number. If something else is drawn
+ * in between, the number is repeated on the target's border instead. */
 static void arrow_draw(const struct plan *plan, const struct pointer *pointer, int number,
                        struct canvas *canvas)
 {
@@ -275,7 +275,7 @@ static int below_draw(struct plan *plan, struct canvas *canvas)
 
 /* --- Callouts between rows -------------------------------------------------------------------- */
 
-/* Splits the picture below each target part, and inserts that part's callout there. */
+/* Splits the picture below each target, and inserts that target's callout there. */
 static int between_draw(struct plan *plan, struct canvas *canvas)
 {
     int row = 0, copied = plan->sketch.top;
@@ -422,7 +422,7 @@ static struct callout_layout callouts_draw(struct plan *plan, struct canvas *can
             rows = layout_fit(plan, layout, 2, 0);
         }
     }
-    /* A list is no help if the part is missing from it, too. */
+    /* A list is no help if the target is missing from it, too. */
     if (layout == list_draw && !plan->like->phone && !all_found(plan)) {
         layout = picture_form_draw;
         rows = layout_fit(plan, layout, max_height, OFFSCREEN_MIN_ROWS + headings);
@@ -443,7 +443,7 @@ static struct callout_layout plan_run(struct frame_context *frame, const struct 
 {
     static struct plan plan; /* It is too large for the web page's stack. */
     char saved[offsetof(struct frame_context, amounts)];
-    /* The choice of cases and the stage's new strings are undone below. */
+    /* The choice of cases and the frame's new strings are undone below. */
     memcpy(saved, frame, sizeof saved);
     plan = (struct plan){
         .frame = frame, .like = like, .area = area, .count = ui_min(count, PICTURE_MAX_CALLOUTS)};

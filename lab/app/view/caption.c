@@ -11,7 +11,8 @@
 #define TR(en, ko)       tr(stage->model->language, en, ko)
 #define SAY(en, ko, ...) frame_context_print(stage, TR(en, ko), __VA_ARGS__)
 
-/* The latest component that stopped, or else a partition; NULL if there is neither. */
+/* Describes the latest component that stopped, or else a partition. Returns NULL if there is
+ * neither. */
 static const char *fault_words(struct frame_context *stage, const struct look *look)
 {
     const struct part *latest = NULL;
@@ -67,7 +68,8 @@ static const struct system_status *second_ago(const struct look *look)
     return count ? &look->tracks.status.samples[count - 1] : &start;
 }
 
-/* What is going wrong for the clients now; NULL if nothing is, or if that is hidden. */
+/* Describes what is going wrong for the clients now. Returns NULL if nothing is, or if that is
+ * hidden. */
 static const char *harm_words(struct frame_context *stage, const struct look *look)
 {
     const struct system_status *status = &look->status;

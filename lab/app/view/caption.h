@@ -7,8 +7,8 @@
 
 #include "lab/app/view/frame_context.h"
 
-/* Each string fits on one line of `columns`, may carry styles (lab/tui/ui/text.h),
- * is never NULL, and lasts as long as the stage.  `with_loss` adds the total of lost data. */
+/* Each string fits on one line of `columns`, may carry styles (lab/tui/ui/text.h), is never
+ * NULL, and is valid as long as the frame is. `with_loss` adds the total of lost data. */
 struct system_caption {
     const char *headline, *detail;
 };

@@ -16,7 +16,7 @@
 void chrome_foot(const struct model *model, struct canvas *canvas);
 void chrome_prompt(const struct model *model, struct canvas *canvas, int row, int column);
 
-/* `scroll_most` is the maximum scroll offset of the screen underneath, which determines the
+/* `max_scroll` is the maximum scroll offset of the screen underneath, which determines the
  * available keys. */
 void chrome_help(const struct model *model, struct canvas *canvas, uint32_t scroll_most);
 void chrome_menu(const struct model *model, struct canvas *canvas);
@@ -30,7 +30,7 @@ void chrome_wide_answer(const struct model *model, struct canvas *canvas);
 void chrome_keys(struct actions *actions, const struct model *model, uint32_t scroll_most);
 /* Returns the key's display name, such as "↑↓", "←" or "Del". */
 const char *chrome_key_name(const struct action *action);
-/* Draws "KEY words" as a button without a fill, and returns the column after it. */
+/* Draws "KEY label" as a button without a fill, and returns the column after it. */
 int chrome_key_hint(struct canvas *canvas, int row, int column, const struct action *action,
                     const char *words);
 

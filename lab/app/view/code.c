@@ -405,8 +405,8 @@ static bool shared_facts_draw(struct frame_context *frame, struct canvas *canvas
     return true;
 }
 
-/* Labels each case's columns, starting at column `from`. `foot` is the column where the footer
- * ends. */
+/* Labels each case's columns, starting at column `from`. `footer_end` is the column where the
+ * footer ends. */
 static void cases_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                        const struct code_box *box, const struct layout *layout, int from, int foot,
                        bool named)

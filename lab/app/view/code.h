@@ -84,13 +84,13 @@ void code_heading_draw(struct frame_context *frame, struct canvas *canvas, struc
 
 /* --- Static listings, without requests (code_listing.c) --------------------------------------- */
 
-/* These functions use the layout of the Guess step if `stage->open` is set, and the layout of
+/* These functions use the layout of the Guess step if `frame->open` is set, and the layout of
  * the Fix step otherwise. */
 int code_still_columns(const struct frame_context *frame, const struct code_box *box);
 void code_still_wrap(const struct frame_context *frame, struct code_box *box, int columns);
 void code_still_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                      const struct code_box *box);
-/* Whether the line is new, or has moved, since `stage->baseline`. */
+/* Returns whether the line is new, or has moved, since `frame->baseline`. */
 bool code_row_is_changed(const struct frame_context *frame, const struct code_row *row);
 /* Rewrites a listing that has `is_synchronized_method` set as a Java method. This form does not
  * reveal whether the unlock or the commit comes first. */

@@ -13,8 +13,8 @@ static bool same_name(const char *a, const char *b)
     return a && b ? strcmp(a, b) == 0 : a == b;
 }
 
-/* Finds the box in `sketch` that corresponds to `box`. It falls back to matching by name alone,
- * because a role such as "master" may have moved to another component. */
+/* Finds the box in `offscreen` that corresponds to `box`. It falls back to matching by name
+ * alone, because a role such as "master" may have moved to another component. */
 static const struct ui_part *counterpart(const struct offscreen *sketch, const struct ui_box *box)
 {
     const struct ui_part *by_role = NULL;

@@ -8,7 +8,7 @@
 #define CONNECT_MIN_ROWS 6
 #define CONNECT_ROWS     11 /* The maximum height of the card. */
 
-/* Returns whether a port can be opened for the component in this environment. `part` may be
+/* Returns whether a port can be opened for the component in this environment. `component` may be
  * NULL. */
 bool connect_applies(const struct model *model, const struct part *part);
 /* Returns the component's open port, or 0 if it has none. */

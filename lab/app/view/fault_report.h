@@ -8,7 +8,7 @@
 
 #define FAULT_REPORT_ROWS 2
 
-/* Each line fits in `columns`, may be empty, and is valid for the lifetime of the stage. */
+/* Each line fits in `columns`, may be empty, and is valid for the lifetime of the frame. */
 struct fault_report {
     const char *lines[FAULT_REPORT_ROWS];
     bool exists;

@@ -91,7 +91,7 @@ static const char *sentinels_of(const struct scene *scene, const struct part *st
     return names;
 }
 
-/* --- failover --------------------------------------------------------------------------------- */
+/* --- Failover --------------------------------------------------------------------------------- */
 
 static struct suggestion suggest_redirect(const struct scene *scene, const struct part *caller,
                                           const struct part *from, const struct part *to)
@@ -346,7 +346,7 @@ static struct finding chat_has_no_broker(const struct scene *scene, const struct
     return NO_FINDING;
 }
 
-/* --- overload --------------------------------------------------------------------------------- */
+/* --- Overload --------------------------------------------------------------------------------- */
 
 static struct finding waits_for_lock(const struct scene *scene, const struct part *part)
 {

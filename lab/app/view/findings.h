@@ -10,7 +10,7 @@
 enum suggested_action { SUGGEST_NOTHING, SUGGEST_COMMAND, SUGGEST_REDIRECT, SUGGEST_PUBSUB };
 
 /* A change that the sandbox offers as a button. The strings are valid for the lifetime of the
- * stage. */
+ * frame. */
 struct suggestion {
     enum suggested_action action;
     const char *label;

@@ -17,7 +17,7 @@
 #include "lab/base/words/words.h"
 #include "lab/tui/ui/chart.h"
 
-/* The placeholder for `stage->picture`. A screen that draws a picture replaces it. */
+/* The placeholder for `frame->picture`. A screen that draws a picture replaces it. */
 static const struct picture no_picture;
 
 void frame_context_init(struct frame_context *frame, const struct model *model)

@@ -24,7 +24,7 @@ struct asked {
 /* The number shown in a line of a box, recorded so that the Fix step can compare it with the "No
  * change" run. */
 struct amount {
-    const char *text;   /* The line, which is stored in the stage's string buffer. */
+    const char *text;   /* The line, which is stored in the frame's string buffer. */
     const char *key;    /* Two amounts of a box count the same thing if their keys are equal. */
     const char *format; /* The line with %s in place of the number. */
     int64_t value;
@@ -47,7 +47,7 @@ struct frame_context {
     unsigned sides;
     const struct news *news; /* The events so far, of all cases. */
     uint32_t news_count;
-    /* The stage shows a snapshot of another run, so the model's session does not apply to it. */
+    /* The frame shows a snapshot of another run, so the model's session does not apply to it. */
     bool recorded;
     /* The table in which that run's goal expects `goal_rows` rows, or NULL. */
     const char *goal_table;
@@ -79,14 +79,14 @@ struct frame_context {
     bool bare;  /* Host tags, dot legends and footers are left out. */
     bool alone; /* One case has the whole width, even if there are two. */
     const struct frame_context
-        *baseline; /* The stage that the picture is compared with, or NULL. */
+        *baseline; /* The frame that the picture is compared with, or NULL. */
     size_t used;
     int amount_count;
     struct amount amounts[FRAME_CONTEXT_AMOUNTS];
     char words[FRAME_CONTEXT_BYTES];
 };
 
-/* Initializes the stage with a single case, no question and no picture. */
+/* Initializes the context with a single case, no question and no picture. */
 void frame_context_init(struct frame_context *frame, const struct model *model);
 /* Call this after frame_context_init. If two variants are being compared and neither is shown
  * alone, it sets up one case for each, named after the variant. */
@@ -94,14 +94,14 @@ void frame_context_init_comparison(struct frame_context *frame);
 
 /* Reads a metric that belongs to no component of the snapshot, such as "world.dark",
  * "b:db.rows.since" or "shop.pool_active.peak". Returns false if the metric is hidden or has no
- * value, if the stage is recorded, or if there is no session, as on the home screen. */
+ * value, if the frame is recorded, or if there is no session, as on the home screen. */
 bool frame_context_figure(const struct frame_context *frame, const char *name, struct value *value);
 
-/* Formats a string that is valid for the lifetime of the stage. Returns "" if the buffer is
+/* Formats a string that is valid for the lifetime of the context. Returns "" if the buffer is
  * full. */
 const char *frame_context_print(struct frame_context *frame, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Frees the strings and amounts that were added since `stage->used` had the value `used`. */
+/* Frees the strings and amounts that were added since `frame->used` had the value `used`. */
 void frame_context_rewind(struct frame_context *frame, size_t used);
 /* Formats a line with a bold count in place of the format's %s, and records the amount.
  * STYLE_YOU hides the count behind `?`, and a zero is never amber or red. */

@@ -36,7 +36,7 @@ int chrome_key_hint(struct canvas *canvas, int row, int column, const struct act
                     const char *words)
 {
     int end = ui_text(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, chrome_key_name(action));
-    if (end == column) /* Without a key, the words themselves are the instruction. */
+    if (end == column) /* Without a key, the label itself is the instruction. */
         end = ui_text(canvas, row, column, 0, STYLE_YOU, words);
     else
         end = ui_text(canvas, row, end + 1, 0, STYLE_MUTED, words);

@@ -1,13 +1,12 @@
 /*
  * The widgets shared by every screen that shows a running system: the sandbox, system design, the
- * inspector, on call and `serve`. Each widget draws from a stage (see frame_context_init), and
- * draws nothing in an empty area. A typical screen makes these calls in order:
- *
- * - body = live_header(&stage, canvas, &(struct live_header){.title = "Sandbox"});
- * - live_status_bar(&stage, canvas, &body);
+ * inspector, on call and `serve`. Each widget draws from a frame context (see frame_context_init),
+ * and draws nothing in an empty area. A typical screen makes these calls in order:
+ * - body = live_header(&frame, canvas, &(struct live_header){.title = "Sandbox"});
+ * - live_status_bar(&frame, canvas, &body);
  * - live_caption(canvas, &body, headline, detail);
  * - Draw a picture into live_take_rows(&body, rows).
- * - live_fault_bar(&stage, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)), true);
+ * - live_fault_bar(&frame, canvas, live_take_rows(&body, live_fault_bar_rows(canvas)), true);
  */
 #ifndef LAB_APP_VIEW_LIVE_H
 #define LAB_APP_VIEW_LIVE_H
@@ -67,7 +66,8 @@ int live_utilization(struct frame_context *frame, struct canvas *canvas, struct 
 #define LIVE_EVENTS_MAX 256
 struct live_event {
     uint64_t time_ns;
-    const char *who, *what; /* `who` starts with "A " or "B " if only one variant had the event. */
+    /* `source` starts with "A " or "B " if only one variant had the event. */
+    const char *who, *what;
     const char *command;    /* The command that caused it, or "". */
     enum style style;       /* STYLE_BAD, STYLE_WARN, STYLE_GOOD or STYLE_TEXT. */
 };

@@ -32,7 +32,7 @@ void picture_draw_stage(struct frame_context *frame, struct canvas *canvas)
     }
 }
 
-/* --- Sketches --------------------------------------------------------------------------------- */
+/* --- Off-screen drawing ----------------------------------------------------------------------- */
 
 /* Boxes are centered in their rows, which may leave more than one blank row below the headings. */
 static void headings_lower(struct canvas *canvas)

@@ -1,6 +1,6 @@
 /*
- * A picture drawn off screen (a sketch), with a record of its elements. The modes in
- * picture_modes.h inspect a sketch, modify it, and then copy it to the screen.
+ * A picture drawn off screen, with a record of its elements. The modes in picture_modes.h inspect
+ * it, modify it, and then copy it to the screen.
  */
 #ifndef LAB_APP_VIEW_OFFSCREEN_PICTURE_H
 #define LAB_APP_VIEW_OFFSCREEN_PICTURE_H
@@ -20,15 +20,15 @@ struct offscreen {
 };
 
 /* Draws one side, or all sides with their headings, into `rows` by `columns` cells with the
- * display settings of `like`. The sketch must be zeroed or previously drawn. Returns false if
- * allocation fails. */
+ * display settings of `reference`. `offscreen` must be zeroed or previously drawn. Returns false
+ * if allocation fails. */
 bool offscreen_draw(struct offscreen *sketch, struct frame_context *frame, unsigned side,
                     const struct canvas *like, int rows, int columns);
 void offscreen_release(struct offscreen *sketch);
 /* Returns the number of rows that a picture gets if `available` rows are free. */
 int offscreen_rows(const struct frame_context *frame, unsigned side, int columns, int available);
 
-/* Turns the cells of `area` grey, except red ones and those in one of the `kept` areas. */
+/* Turns the cells of `area` grey, except red ones and those in one of the `highlights`. */
 void offscreen_dim(struct canvas *canvas, struct rect area, const struct rect *kept, int count);
 /* Copies the rows from `first` up to `end` to the top of `area`, as many as fit. */
 void offscreen_copy(const struct offscreen *sketch, int first, int end, struct canvas *canvas,

@@ -18,7 +18,8 @@ struct tally {
     const char *words;
     /* The style of the number and the bar. 0 selects the style of healthy traffic. */
     enum style style;
-    /* The number temporarily counts something else, so `words` overrides `label=`. */
+    /* The number temporarily counts something else, so this struct's label overrides the
+     * question's `label=`. */
     bool provisional;
 };
 
@@ -39,13 +40,13 @@ struct picture {
     bool machines;
     unsigned records;   /* The data that must be recorded for this picture, such as RECORDS_WIRE. */
     bool has_time_axis; /* The Explore step draws no timeline below this picture. */
-    /* How many items the learner can select in Explore (stage.selected). May be NULL. */
+    /* Returns how many items the learner can select in Explore (frame->selected). May be NULL. */
     unsigned (*count_items)(const struct frame_context *frame);
     /* Returns the number of rows needed by a picture that cannot omit detail. May be NULL. */
     int (*rows)(const struct frame_context *frame, int columns);
 };
 
-/* Draws stage->picture on the whole canvas.  Two cases get a half and a heading each. */
+/* Draws frame->picture on the whole canvas. Two cases get a half and a heading each. */
 void picture_draw_stage(struct frame_context *frame, struct canvas *canvas);
 
 #endif

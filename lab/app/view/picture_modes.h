@@ -1,5 +1,5 @@
 /*
- * Draws a lesson's picture for the Guess, Why and Fix steps. Each function draws `stage->picture`
+ * Draws a lesson's picture for the Guess, Why and Fix steps. Each function draws `frame->picture`
  * from the top of `area`, without host tags and dot legends, and returns the number of rows used.
  * The picture uses at most PICTURE_MAX_ROWS and shrinks to fit, so pass all available rows.
  *
@@ -48,9 +48,9 @@ struct callout_layout picture_callout_rows(struct frame_context *frame, const st
 
 /* --- Fix -------------------------------------------------------------------------------------- */
 
-/* Draws one case of `frame` against the same case of `baseline`, which is "No change" at the same
- * moment.  Its red and amber amounts read "1,480 → 0".  To draw "No change" itself, pass NULL as
- * the baseline.  `side` is 0 unless the stages have two cases. */
+/* Draws one case of `frame` against the same case of `baseline`, which is "No change" at the
+ * same moment. Its red and amber amounts read "1,480 → 0". To draw "No change" itself, pass NULL
+ * as the baseline. `side` is 0 unless the frames have two cases. */
 int picture_draw_compared(struct frame_context *frame, struct frame_context *baseline,
                           unsigned side, struct canvas *canvas, struct rect area);
 int picture_compared_rows(struct frame_context *frame, struct frame_context *baseline,

@@ -170,7 +170,7 @@ static void row_text_add(struct text *text, const struct layout *layout,
         text_printf(text, " → " UI_STRONG("%s"), row->shared);
 }
 
-/* Simultaneous steps of A and B share a line.  With `joins`, so do consecutive plain steps. */
+/* Simultaneous steps of A and B share a line. With `join`, so do consecutive plain steps. */
 static void line_append(struct layout *layout, const struct race_replay_row *row, bool joins)
 {
     char text[TEXT_BYTES];

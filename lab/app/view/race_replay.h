@@ -1,5 +1,5 @@
 /*
- * The collision view, which replays two racing requests side by side on a timeline, with the shared
+ * The race view, which replays two racing requests side by side on a timeline, with the shared
  * state between them.
  */
 #ifndef LAB_APP_VIEW_RACE_REPLAY_H
@@ -15,7 +15,7 @@ struct collision_view {
         struct anomaly anomaly;
     } pairs[ANOMALY_PAIRS_MAX];
     uint32_t count, index;
-    bool loaded; /* `collision` is the replay of the selected pair, in `language`. */
+    bool loaded; /* `replay` is the replay of the selected pair, in `language`. */
     enum language language;
     struct race_replay collision;
 };
@@ -26,7 +26,7 @@ void collision_view_open(struct collision_view *view, struct session *session, u
                          const char *topic);
 void collision_view_step(struct collision_view *view, int by);
 /* Returns the replay of the selected pair, which is computed once and cached. The view must have
- * at least one pair. `label` is a stage's label callback, or NULL. */
+ * at least one pair. `label` is a frame context's label callback, or NULL. */
 typedef const char *collision_label(const struct model *model, const char *name);
 const struct race_replay *collision_view_read(struct collision_view *view,
                                               const struct model *model, collision_label *label);

@@ -11,7 +11,7 @@
 
 struct collision_summary {
     const struct race_replay *collision;
-    /* Each callout's `part` is a name that race_replay_find_row() accepts. */
+    /* Each callout's `target` is a name that race_replay_find_row() accepts. */
     const struct picture_callout *callouts;
     int callout_count;
 };

@@ -39,8 +39,7 @@ static const struct label {
 enum form_use { ALWAYS, IF_WRONG, IF_STACKED };
 
 /* The forms that the fields can take, in order of priority. A value gets the width of its
- * `sample`, regardless of its current value. The case names get their width at the NAME_TURN
- * entry. */
+ * `sample`, regardless of its current value. The case names get their width at NAMES_ENTRY. */
 #define NAME_TURN       STATUS_FIELDS
 #define PHONE_NAME_TURN (STATUS_FIELDS + 1)
 static const struct form {

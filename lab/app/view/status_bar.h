@@ -34,7 +34,7 @@ struct status_bar {
     const char *lost_unit;       /* "orders" or "messages". NULL selects the system's own unit. */
     enum status_unit wrong_unit; /* If it is set, a zero appears as "wrong" in this unit. */
     uint64_t latency_goal_ns;    /* 0 means 200 ms. */
-    bool component_names;        /* With a stage: "web-1 CPU" rather than "server CPU". */
+    bool component_names;        /* Requires `frame`. Shows "web-1 CPU" rather than "server CPU". */
     uint64_t start_ns;           /* Sparklines and charts begin here. */
     /* Only the charts of a tall screen use these.  An `end_ns` of 0 means the present. */
     uint64_t end_ns;
@@ -42,7 +42,7 @@ struct status_bar {
     int event_count;
 };
 
-/* Returns a bar for the stage's cases. The caller may then set the optional members. */
+/* Returns a bar for the frame's cases. The caller may then set the optional members. */
 struct status_bar status_bar_of(const struct frame_context *frame);
 
 /* Returns the number of rows that the bar uses at the bottom of page_body, including padding.

@@ -43,8 +43,8 @@ static bool is_export_entry(const char *path, const char *name, unsigned depth)
             strcmp(name, README) == 0);
 }
 
-/* Returns whether the tree contains only export files. If not, `other` receives the path of the
- * first foreign entry. */
+/* Returns whether the tree contains only export files. If not, `foreign_path` receives the path
+ * of the first foreign entry. */
 static bool has_only_export_files(const char *path, unsigned depth, char other[PATH_BYTES])
 {
     char child_path[PATH_BYTES];

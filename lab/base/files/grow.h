@@ -5,8 +5,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Ensures room for one more item, doubling the capacity `*limit` if necessary. Returns the
- * array, which may have moved. Aborts if allocation fails. */
+/* Ensures room for one more item, doubling `*capacity` if necessary. Returns the array, which
+ * may have moved. Aborts if allocation fails. */
 void *array_grow(void *array, uint32_t count, uint32_t *limit, size_t item_bytes);
 
 #endif

@@ -22,8 +22,8 @@ void memory_prefer_large_pages(void *from, uint64_t bytes);
 /* Returns whether malloc can provide this much. Only the web page can tell in advance. */
 bool memory_has_room_for(uint64_t bytes);
 
-/* Returns whether memory is so low that the kernel will soon kill a process. Sets `taken` to the
- * bytes that this process uses. */
+/* Returns whether memory is so low that the kernel will soon kill a process. Sets `used_bytes`
+ * to the memory that this process uses. */
 bool memory_is_low(uint64_t *taken);
 
 #endif

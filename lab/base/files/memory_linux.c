@@ -6,8 +6,8 @@
 
 #define MIN_AVAILABLE_BYTES ((uint64_t)128 << 20) /* Free memory to leave for other processes. */
 
-/* Returns column `which` of /proc/self/statm in bytes. Column 0 is the virtual size, and column
- * 1 is the resident set size. */
+/* Returns a column of /proc/self/statm in bytes. Column 0 is the virtual size, and column 1 is
+ * the resident set size. */
 static uint64_t read_statm_bytes(unsigned which)
 {
     unsigned long pages[2] = {0, 0};

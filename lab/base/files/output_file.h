@@ -19,7 +19,7 @@ struct output_file {
      * before the commit. */
     bool own;
     /* The remaining members are private. */
-    /* `path` is as given, and `place` is the destination after following symbolic links. */
+    /* `path` is as given, and `destination` is the path after following symbolic links. */
     char *path, *place;
     /* The temporary file beside the destination. NULL for a device, or if the data will be
      * copied. */

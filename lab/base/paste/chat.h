@@ -42,9 +42,9 @@ bool chat_is_small_talk(const char *text); /* For example, "ㅋㅋ", "ok" or a s
  * have at least 3 bytes and one contains the other (김민수, 민수), and 0 otherwise. */
 int chat_names_alike(const char *one, const char *other);
 
-/* chat_answer extracts the answer from a message: "한 4만?" gives "4만", and "about 2 s" gives "2
- * s". The `reads` callback decides whether a span of words is an answer. Returns false unless
- * the message has exactly one answer. */
+/* chat_extract_answer finds the answer in a message: "한 4만?" gives "4만", and "about 2s" gives
+ * "2s". The `is_answer` callback decides whether a span of words is an answer. Returns false
+ * unless the message has exactly one answer. */
 typedef bool chat_answer_predicate(void *user, const char *words);
 bool chat_answer(const char *text, chat_answer_predicate *reads, void *user,
                  char to[CHAT_TEXT_BYTES]);

@@ -32,7 +32,7 @@ struct address {
     enum language language;
 };
 
-/* Returns whether the word starts with `#` or is a full URL, and no file has that name. */
+/* Returns whether the argument starts with `#` or is a full URL, and no file has that name. */
 bool address_is_link(const char *word);
 /* Appends the first address in pasted text, from its `#` on. Returns false if there is none. */
 bool address_extract(struct text *to, const char *pasted, size_t bytes);

@@ -11,7 +11,7 @@
 #include "lab/base/files/program.h"
 
 #define MAX_PARENT_LEVELS 4 /* Test programs are this deep in the build folder. */
-#define MAX_SHELF_FOLDERS 4 /* Each shelf has one bundled folder and up to three user folders. */
+#define MAX_SHELF_FOLDERS 4 /* Each category has one bundled folder and up to three user folders. */
 #define SUFFIX            ".lab"
 
 const char *const shelf_folders[SHELVES] = {"lessons", "on-call", "worlds", "briefs",

@@ -1,11 +1,11 @@
 /*
- * Locates lessons, incidents, worlds, briefs and experiments, both the bundled ones and the user's.
- * Each of these categories is called a shelf.
+ * Locates the five categories of content, which are lessons, incidents, worlds, briefs and
+ * experiments. Each has bundled items and the user's own.
  *
  * Bundled content is in share/outage beside the folder of the binary, so that an installation can
  * be moved as a whole. In a build folder, share/outage is a link to the checkout. $OUTAGE_DATA
  * takes precedence over that folder, and if neither exists, the built-in files are used. The user's
- * content is in $OUTAGE_LESSONS and similar variables, and in the `shelf_folders` of the current
+ * content is in $OUTAGE_LESSONS and similar variables, and in the `category_folders` of the current
  * folder and of $XDG_DATA_HOME/outage.
  */
 #ifndef LAB_BASE_PATHS_CONTENT_PATHS_H
@@ -20,7 +20,7 @@
 #define CONTENT_PATH_BYTES 4096 /* The buffer size for a path. */
 
 enum shelf { SHELF_LESSONS, SHELF_ON_CALL, SHELF_WORLDS, SHELF_BRIEFS, SHELF_EXPERIMENTS, SHELVES };
-/* The folder name of each shelf, such as "lessons". */
+/* The folder name of each category, such as "lessons". */
 extern const char *const shelf_folders[SHELVES];
 /* A world or an experiment is one file, and everything else is a folder. */
 bool shelf_has_files(enum shelf shelf);
@@ -31,7 +31,7 @@ struct content {
     char *path;
     uint32_t number; /* The folder's number, unless one of the user's items already uses it. */
     bool own;        /* The item is the user's, rather than bundled. */
-    uint8_t topic;   /* The index + 1 into the topics of content_paths_order, or 0 for no topic. */
+    uint8_t topic;   /* The index + 1 into the topics of content_paths_sort, or 0 for no topic. */
 };
 
 #define MAX_TOPICS 32
@@ -55,7 +55,7 @@ struct book {
     uint32_t count; /* 0 if there is no book. */
 };
 
-/* Lists all items of a shelf: the bundled ones by number and name, and then the user's. The
+/* Lists all items of a category: the bundled ones by number and name, and then the user's. The
  * caller frees the list. */
 struct content *content_paths_list(enum shelf shelf, uint32_t *count);
 /* Sorts such a list by the `order` file in the bundled folder. Each line is `English | Korean:
@@ -73,7 +73,7 @@ const char *content_paths_new_name(const char *name);
 struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t *count);
 void content_paths_free(struct content *items, uint32_t count);
 
-/* Finds the bundled folder of a shelf. Returns false if the program's data is missing. */
+/* Finds the bundled folder of a category. Returns false if the program's data is missing. */
 bool content_paths_home(enum shelf shelf, char path[CONTENT_PATH_BYTES]);
 /* Writes $XDG_DATA_HOME/outage, or else ~/.local/share/outage. Returns false if neither is
  * known. */
@@ -89,8 +89,8 @@ void content_id(const char *path, struct text *id);
 
 /* --- Lookup by name --------------------------------------------------------------------------- */
 
-/* Returns the path of the shelf's item that a word names, or NULL. The caller frees it. A lesson
- * is named by 01-plug, plug, 1 or its id, a world by one-redis or one-redis.lab, and an
+/* Returns the path of the category's item that a word names, or NULL. The caller frees it. A
+ * lesson is named by 01-plug, plug, 1 or its id, a world by one-redis or one-redis.lab, and an
  * experiment by spof or spof.explore. The user's items take precedence, except for experiments,
  * because links and lessons refer to those by name. */
 char *content_paths_named(enum shelf shelf, const char *word);

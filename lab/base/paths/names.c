@@ -298,8 +298,8 @@ static char *world_file_in_folder(const char *folder)
     return path;
 }
 
-/* Returns whether the path's parent is a shelf folder, as in `lessons/slots`, whose real name is
- * 06-slots. */
+/* Returns whether the path's parent is a category's folder, as in `lessons/slots`, whose real
+ * name is 06-slots. */
 static bool is_in_shelf_folder(const char *word)
 {
     const char *name = path_base_name(word);

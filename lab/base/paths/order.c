@@ -1,5 +1,6 @@
 /*
- * Reads the `order` and `book` files, which arrange the items of a shelf by topic and by chapter.
+ * Reads the `order` and `book` files, which arrange the items of a category by topic and by
+ * chapter.
  */
 #include <stdio.h>
 #include <stdlib.h>

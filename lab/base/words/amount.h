@@ -18,7 +18,7 @@ const struct amount_unit *amount_find_unit(const char *words);
 size_t amount_match_word(const char *at, const char *word);
 
 /* Both functions return the value in thousandths, and advance `*at` past the parsed text. The
- * first stops at a unit of kind `kept`, so that 5m is five minutes in a duration but five
+ * first stops at a unit of the given `kind`, so that 5m is five minutes in a duration but five
  * million in a count. */
 bool amount_read_number(const char **at, enum unit kept, amount_wide *number);
 /* A number without a unit has the `implied` one, which is NULL for a count. */

@@ -79,11 +79,11 @@ static inline bool brief_is_in_won(const struct brief *brief)
 bool brief_is_folder(const char *path);
 /* Returns the folder that a path or a name refers to, or NULL. The caller frees it. */
 char *brief_find(const char *word);
-/* On failure, returns NULL and writes "FILE:LINE:COLUMN: ..." to `why`. */
+/* On failure, returns NULL and writes "FILE:LINE:COLUMN: ..." to `error_text`. */
 struct brief *brief_open(const char *folder, enum language language, struct text *why);
 void brief_close(struct brief *brief);
-/* Returns the text of a reference design in the brief's folder, such as brief->cheaper, or NULL
- * if it does not exist. The caller frees it. */
+/* Returns the text of a reference design in the brief's folder, such as brief->cheaper_design,
+ * or NULL if it does not exist. The caller frees it. */
 char *brief_read_reference_design(const struct brief *brief, const char *file);
 
 /* --- Components that the brief provides ------------------------------------------------------- */
@@ -92,7 +92,7 @@ char *brief_read_reference_design(const struct brief *brief, const char *file);
  * costs nothing, and the learner cannot remove it. */
 bool brief_provides(const struct brief *brief, const char *name);
 /* Builds the design and checks it against the brief's constraints. On failure, returns false and
- * writes the reason to `why`. */
+ * writes the reason to `error_text`. */
 bool brief_allows(const struct brief *brief, const char *text, enum language language,
                   struct text *why);
 
@@ -133,7 +133,7 @@ struct brief_result {
     char unused_host[NAME_BYTES], oversized_heap[NAME_BYTES];
     bool within_budget;
     uint32_t held, of; /* The number of passed and of all requirements, including the budget. */
-    struct brief_finding needs[BRIEF_NEEDS];           /* Indexed like brief->needs. */
+    struct brief_finding needs[BRIEF_NEEDS];           /* Indexed like brief->requirements. */
     struct brief_run runs[BRIEF_TRIALS * BRIEF_PARTS]; /* Ordered by trial. */
     uint32_t run_count;
     /* Why a client cannot start and how to fix it, or "" if all can start. */
@@ -146,11 +146,11 @@ struct brief_options {
     enum language language;
     const char *file; /* The design's file name for error messages. May be NULL. */
     uint64_t seed;    /* 0 selects the seed of world.lab. */
-    unsigned jobs;    /* The number of threads for brief_try. 0 means one per core. */
+    unsigned jobs;    /* The number of threads for brief_evaluate. 0 means one per core. */
 };
 
-/* Executes all runs in parallel. Returns false and writes the reason to `why` if the design is
- * rejected. */
+/* Executes all runs in parallel. Returns false and writes the reason to `error_text` if the
+ * design is rejected. */
 bool brief_try(const struct brief *brief, const char *design, const struct brief_options *options,
                struct brief_result *result, struct text *why);
 
@@ -169,8 +169,8 @@ void brief_trying_close(struct brief_trying *trying);
  * frees it. */
 char *brief_replay(const struct brief *brief, const char *design, const struct brief_run *run);
 
-/* Implements `outage check` for a brief. Passes each problem to `say` as "FILE:LINE:COLUMN:
- * ...", and returns the number of problems. */
+/* Implements `outage check` for a brief. Passes each problem to `on_problem` as
+ * "FILE:LINE:COLUMN: ...", and returns the number of problems. */
 uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
                      void (*say)(void *user, const char *line), void *user);
 

@@ -53,12 +53,12 @@ struct design {
     struct session *session;
     struct world *world; /* The built world. */
     bool seeded;         /* The design has a `seed` line. */
-    uint64_t seed;       /* The seed of world.lab, set by design_admit. */
+    uint64_t seed;       /* The seed of world.lab, set by design_validate. */
     uint32_t left_out;
 };
 
-/* Builds a design. `own` is true for the brief's own world.lab. Call design_close even on
- * failure. */
+/* Builds a design. `is_brief_world` is true for the brief's own world.lab. Call design_close
+ * even on failure. */
 bool design_open(struct design *design, const struct brief *brief, const char *text, bool own,
                  const struct saying *saying);
 void design_close(struct design *design);
@@ -70,7 +70,7 @@ bool design_admit(struct design *design, const struct brief *brief, const char *
 bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,
                  const struct saying *saying);
 
-/* Fills result->unfit (messages.c). */
+/* Fills result->client_error (messages.c). */
 void design_find_startup_error(const struct world *world, struct brief_result *result);
 
 /* The brief's world and the design's world, which are being compared. */

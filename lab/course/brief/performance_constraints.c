@@ -2,8 +2,8 @@
  * Checks that a design does not make components faster or reduce their work. The brief fixes those
  * properties, while the learner chooses the number, placement and configuration of the components.
  *
- * Each component of the design is compared with its model: the component in world.lab with the same
- * name, or else any of the same kind, or else the defaults.
+ * Each component of the design is compared with its baseline: the component in world.lab with the
+ * same name, or else any of the same kind, or else the defaults.
  */
 #include "lab/course/brief/internal.h"
 
@@ -33,15 +33,15 @@ static const struct {
 static const char hardware[] = "disk disk-bandwidth fsync disk-speed disk-queue flush bandwidth "
                                "baseline-bandwidth network-credit cpu-speed";
 
-/* A setting of a design's component, and the same setting of its model in world.lab. */
+/* A setting of a design's component, and the same setting of its baseline in world.lab. */
 struct pair {
     const struct comparing *both;
-    uint32_t id, model; /* `model` is 0 if there is none. */
+    uint32_t id, model; /* `baseline` is 0 if there is none. */
     unsigned parameter, of_model;
     const struct parameter *row;
 };
 
-/* Returns whether world.lab sets the model's parameter explicitly, rather than through the
+/* Returns whether world.lab sets the baseline's parameter explicitly, rather than through the
  * preset of a stack. */
 static bool is_set_explicitly(const struct pair *pair)
 {
@@ -193,7 +193,8 @@ static bool matches_model_silently(const struct comparing *both, uint32_t id, ui
                          model);
 }
 
-/* Returns whether `model` can be the model for this component. Any database may replace another. */
+/* Returns whether `baseline` can be the baseline for this component. Any database may replace
+ * another. */
 static bool is_model(const struct comparing *both, uint32_t id, uint32_t model)
 {
     const struct kind *a = component_kind(both->design, id),

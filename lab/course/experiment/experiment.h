@@ -217,8 +217,8 @@ struct experiment_measure {
     struct words label;
     struct experiment_filter when;
     int red;       /* The condition under which its cell is red, or EXPERIMENT_NONE. */
-    int blank;     /* The condition under which the figure is meaningless, or EXPERIMENT_NONE. */
-    bool is_limit; /* The figure is only a lower bound if no `until` line has ended the run. */
+    int blank;     /* The condition under which the value is meaningless, or EXPERIMENT_NONE. */
+    bool is_limit; /* The value is only a lower bound if no `until` line has ended the run. */
 };
 
 /* A `warm-up` or `settle` line that applies only to some plans. */
@@ -364,8 +364,8 @@ static inline bool experiment_is_stepper(const struct experiment *experiment)
 
 /* --- Reading (read.c) ------------------------------------------------------------------------- */
 
-/* Reads a file's text. Its world ends at the first `run`, or after `world_bytes` if that is
- * earlier. Returns NULL with "FILE:LINE:COLUMN: ..." in `why`. */
+/* Parses a file's text. Its world ends at the first `run`, or after `world_bytes` if that is
+ * earlier. On failure, returns NULL and writes "FILE:LINE:COLUMN: ..." to `error_text`. */
 struct experiment *experiment_parse(const char *path, const char *source, size_t world_bytes,
                                     enum language language, struct text *why);
 /* Parses the file again with these field values. The experiment keeps its address, but its
@@ -407,7 +407,8 @@ struct lesson;
 
 /* Sets `is_built_in` from the path, also in the included experiments. */
 void experiment_detect_built_in(struct experiment *experiment);
-/* Opens a file of SHELF_EXPERIMENTS. These functions return NULL with the reason in `why`. */
+/* Opens a file of CATEGORY_EXPERIMENTS. On failure, these functions return NULL and write the
+ * reason to `error_text`. */
 struct experiment *experiment_open_listed(const char *path, enum language language,
                                           struct text *why);
 /* `*tour` receives the lesson's tour, or NULL if it has none. The lesson must be fully loaded. */
@@ -418,7 +419,7 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
 bool experiment_is_named_by_lesson(const struct experiment *experiment,
                                    const struct lesson *lesson);
 /* Opens a listed experiment, a lesson's experiment or a file, and always gives a reason on
- * failure. A word from a link is not `trusted`, so it is never treated as a path. `*tour`
+ * failure. A name from a link is not `trusted`, so it is never treated as a path. `*tour`
  * receives the tour that Explore offers. */
 struct experiment *experiment_open_by_name_or_path(const char *word, bool trusted,
                                                    const struct experiment_tour **tour,

@@ -87,8 +87,8 @@ static bool is_question_option(const char *word)
     return strncmp(word, QUESTION_WORD, strlen(QUESTION_WORD)) == 0;
 }
 
-/* Returns the question that the lesson names, or else the first. On a mistake it returns
- * EXPERIMENT_NONE with the reason. */
+/* Returns the question that the lesson names, or else the first. For an unknown name, it reports
+ * the error and returns EXPERIMENT_NONE. */
 static int find_lesson_question(const struct lesson *lesson, const struct experiment *experiment,
                                 enum language language, struct text *why)
 {

@@ -35,7 +35,8 @@ struct experiment_loader {
 /* Moves the error to the start of an earlier line (read.c). */
 bool loader_fail_at_line(struct experiment_loader *loader, uint32_t line);
 
-/* Reads a file that the loader's file includes. Returns NULL with the reason in `loader->why`. */
+/* Reads a file that the loader's file includes. On failure, returns NULL and writes the reason
+ * to `loader->error_text`. */
 struct experiment *loader_parse_included(struct experiment_loader *loader, const char *path,
                                          const char *source);
 
@@ -76,7 +77,8 @@ bool loader_fail_with_error(struct experiment_loader *loader, const struct error
                             const char *a, const char *b);
 /* Moves an error that a parser has written to `loader->error` to the word that was read last. */
 bool loader_fail_at_last_word(struct experiment_loader *loader);
-/* Fails if a list of `count` entries has reached `max`. `what` names the entries in the error. */
+/* Fails if a list of `count` entries has reached `max`. `entry_name` names the entries in the
+ * error. */
 bool loader_check_list_capacity(struct experiment_loader *loader, int count, int max,
                                 const char *what);
 bool loader_expect_end_of_line(struct experiment_loader *loader);
@@ -87,7 +89,7 @@ bool loader_read_name(struct experiment_loader *loader, const char **name);
  * of `key=VALUE`, or NULL. */
 bool loader_accept_flag(struct experiment_loader *loader, const char *flag);
 const char *loader_accept_option(struct experiment_loader *loader, const char *key);
-/* Reads `"Text" [ko="Text"]`, each of which may be `max_cells` wide, and fills in {FIELD}. */
+/* Reads `"Text" [ko="Text"]`, each of which may be `max_columns` wide, and fills in {FIELD}. */
 bool loader_read_text(struct experiment_loader *loader, size_t max_cells, struct words *to);
 /* Reads a hint, which is a text without placeholders. */
 bool loader_read_hint(struct experiment_loader *loader, struct words *hint);
@@ -97,7 +99,7 @@ bool loader_read_label(struct experiment_loader *loader, struct words *label);
 bool loader_read_headline_and_detail(struct experiment_loader *loader, int tab,
                                      struct experiment_text *text);
 bool loader_parse_view_name(struct experiment_loader *loader, const char *word, const char **view);
-/* Read `CONTROL:VALUE,...` and `CONTROL,...` into a filter. */
+/* These parse `CONTROL:VALUE,...` and `CONTROL,...` into a filter. */
 bool loader_parse_when_filter(struct experiment_loader *loader, const char *words,
                               struct experiment_filter *filter);
 bool loader_parse_tab_filter(struct experiment_loader *loader, const char *words,

@@ -333,7 +333,7 @@ static bool read_source(struct experiment_loader *loader, const char *source)
     return false;
 }
 
-/* The caller sets the loader's `world_bytes`, `language`, `why` and flags. */
+/* The caller sets the loader's `world_bytes`, `language`, `error_text` and flags. */
 static struct experiment *parse_experiment(struct experiment_loader *loader, const char *path,
                                            const char *source, const struct script_fields *values)
 {

@@ -27,7 +27,7 @@ bool loader_read_measure(struct experiment_loader *loader)
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
         before |= loader_accept_flag(loader, "before");
-        /* No setting has this index, so no tab shows the column, and only JSON has the figure. */
+        /* No setting has this index, so no tab shows the column, and only JSON has the value. */
         if (loader_accept_flag(loader, "unlisted"))
             measure.when.tabs = bitset_make_single(EXPERIMENT_CONTROLS);
         if (!loader_read_filter_options(loader, &measure.when) ||

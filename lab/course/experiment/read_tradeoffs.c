@@ -26,7 +26,7 @@ static bool read_settings_without_faults(struct experiment_loader *loader,
     return !plan->fault_count || loader_fail_with_error(loader, ERROR_TRADEOFFS_FAULT, NULL, NULL);
 }
 
-/* Ends the previous question. Returns NULL on a mistake. */
+/* Ends the previous question, and adds a new one. Returns NULL on an error. */
 static struct experiment_question *add_question(struct experiment_loader *loader, bool has_name)
 {
     struct experiment *experiment = loader->experiment;

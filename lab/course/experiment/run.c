@@ -53,7 +53,8 @@ static void store_measured_metric_values(struct experiment_run *run, bool before
     const struct experiment *experiment = run->experiment;
     for (int i = 0; i < experiment->probe_count; i++) {
         const struct experiment_probe *probe = &experiment->probes[i];
-        /* A `before` metric is updated until the first fault, and then keeps its value. */
+        /* A metric with the `before` option is updated until the first fault, and then keeps its
+         * value. */
         if (probe->before ? run->next_fault > 0 : before)
             continue;
         run->result.known &= ~(UINT64_C(1) << i);

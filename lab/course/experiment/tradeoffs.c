@@ -119,7 +119,7 @@ bool tradeoffs_verify_run(const struct tradeoffs *table, struct tradeoffs_cell c
     return !error->id;
 }
 
-/* Also appends the value for the error message. Returns false if the cell has no figure. */
+/* Also appends the value for the error message. Returns false if the cell has no value. */
 static bool read_claimed_value(const struct tradeoffs_column *column,
                                const struct experiment_result *result, struct value *value,
                                struct text *found)

@@ -41,7 +41,7 @@ struct tradeoffs_column {
     struct experiment_measure measure;
     int good; /* The condition under which a cell is marked as good, or EXPERIMENT_NONE. */
     bool is_higher_better;
-    bool is_unranked; /* Every figure is a cost, so even the best one is not marked as good. */
+    bool is_unranked; /* Every value is a cost, so even the best one is not marked as good. */
     struct experiment_plan plan; /* Only its faults and the values of `controls` are used. */
     uint32_t controls;
     /* The setting on which Explore opens a cell, or EXPERIMENT_NONE to use the option's. */
@@ -101,7 +101,7 @@ struct tradeoffs {
 };
 
 /* Opens the experiment that has a lesson's table in `tradeoffs`, which the caller frees. Returns
- * NULL if there is no table, or a mistake that experiment_open_lesson() reports. */
+ * NULL if there is no table, or on an error that experiment_open_lesson() reports. */
 struct experiment *tradeoffs_open_lesson_experiment(const struct lesson *lesson,
                                                     enum language language);
 
@@ -133,8 +133,8 @@ enum capacity_cause tradeoffs_get_cause(const struct tradeoffs_column *column,
 /* Returns false, with the reason and its line, if the cell's run failed or skipped a fault. */
 bool tradeoffs_verify_run(const struct tradeoffs *table, struct tradeoffs_cell cell,
                           const struct experiment_result *result, struct error *error);
-/* `left` and `right` are the results of the claim's cells. Returns false with the reason, which is
- * ERROR_EXPLORE_EXPECT unless the claim itself is a mistake. */
+/* `left` and `right` are the results of the claim's cells. Returns false with the reason, which
+ * is ERROR_EXPLORE_EXPECT unless the claim itself is invalid. */
 bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoffs_claim *claim,
                             const struct experiment_result *left,
                             const struct experiment_result *right, struct error *error);

@@ -47,7 +47,7 @@ static bool word_begins(const char *word, const char *with)
     return strncmp(word, with, bytes) == 0 && (word[bytes] == 0 || word[bytes] == '.');
 }
 
-/* Returns whether the command starts with the words of `with`. */
+/* Returns whether the command starts with the words of `prefix`. */
 static bool command_starts_with(const struct command *command, const struct command *with)
 {
     for (unsigned i = 0; i < with->count; i++)

@@ -4,7 +4,7 @@
  * It is stored in on-call/NN-name/{world.lab,ko.md,en.md}, or in a sealed file (seal.h). The
  * learner's script is the world up to its first `variant`: a period of normal operation, `mark
  * fault`, the fault, and a `run` that ends when the page fires. The rest defines the mitigations,
- * called ways, each of which is a variant with its commands.
+ * each of which is a variant with its commands. The texts describe them under `## ways`.
  */
 #ifndef LAB_COURSE_INCIDENT_INCIDENT_H
 #define LAB_COURSE_INCIDENT_INCIDENT_H
@@ -12,12 +12,12 @@
 #include "lab/course/lesson/lesson.h"
 #include "lab/session/session.h"
 
-/* The sections of the texts, in order. Each is stored in text[language].blocks[part]. */
+/* The sections of the texts, in order. Each is stored in text[language].blocks[section]. */
 enum incident_part {
     INCIDENT_PAGE,    /* A paragraph on the user impact, which the title sums up in one sentence. */
     INCIDENT_SERVICE, /* The components of the service and its normal behavior. */
     INCIDENT_HINTS,   /* A list of three questions. */
-    /* A list of "NAME: sentence" items, which are parsed into struct incident_way. */
+    /* A list of "NAME: sentence" items, which are parsed into struct incident_mitigation. */
     INCIDENT_WAYS,
     INCIDENT_CAUSE,
     INCIDENT_CHANGED, /* The changes that the real team made. */
@@ -50,7 +50,7 @@ struct incident_goal {
     char *words[LANGUAGES]; /* The description of the condition, or NULL. */
     enum incident_loss loss;
     int64_t most;
-    uint32_t index; /* Its bit in incident_losses.unmet. */
+    uint32_t index; /* Its bit in incident_losses.unmet_goals. */
     uint32_t line;  /* The line in world.lab. */
 };
 
@@ -115,7 +115,7 @@ struct incident {
 };
 
 /* Opens a folder or a sealed file. On failure, returns NULL and writes "FILE:LINE:COLUMN: ..."
- * to `why`. */
+ * to `error_text`. */
 struct incident *incident_open(const char *path, enum language language, struct text *why);
 void incident_close(struct incident *incident);
 
@@ -165,9 +165,9 @@ struct incident_trial;
 struct incident_trial *incident_trial_open(const struct incident *incident,
                                            const struct session *from, uint64_t length_ns,
                                            enum language language, struct error *error);
-/* Makes the trial determine only which mitigations meet their goals, given the losses `already`
- * incurred. A mitigation that is not marked `right` stops as soon as it has irreversibly missed
- * a goal, and its row has the losses up to that point. */
+/* Makes the trial determine only which mitigations meet their goals, given the `earlier_losses`.
+ * A mitigation that is not marked as correct stops as soon as it has irreversibly missed a goal,
+ * and its result has the losses up to that point. */
 void incident_trial_verdicts(struct incident_trial *trial, const struct incident_losses *already);
 /* Advances by about `budget` events, or to the end if that is 0. Returns false when every
  * mitigation is done. */

@@ -4,7 +4,7 @@
 
 #include "lab/course/incident/incident.h"
 
-extern const struct lesson_form incident_form; /* The headings, indexed by enum incident_part. */
+extern const struct lesson_form incident_form; /* The headings, indexed by enum incident_section. */
 
 /* The files of an incident, as text. */
 struct incident_files {
@@ -14,7 +14,7 @@ struct incident_files {
 void incident_files_release(struct incident_files *files);
 
 /* Reads the files from a folder or a sealed file. On failure, returns false and writes
- * "FILE:LINE:COLUMN: ..." to `why`. */
+ * "FILE:LINE:COLUMN: ..." to `error_text`. */
 bool incident_files_read(const char *path, struct incident_files *files, enum language language,
                          struct text *why);
 

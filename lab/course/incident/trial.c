@@ -156,8 +156,8 @@ static uint64_t next_stop(const struct incident_trial *trial)
 
 /* Returns whether the mitigation has irreversibly missed a goal. Failures and downtime are
  * permanent, but lost writes may reappear when their data store recovers. A mitigation keeps
- * running if it has commands left, which may still fail, or if it is marked `right`, because its
- * full losses are reported. */
+ * running if it has commands left, which may still fail, or if it is marked as correct, because
+ * its full losses are reported. */
 static bool is_decided(const struct incident_trial *trial)
 {
     const struct incident *incident = trial->incident;

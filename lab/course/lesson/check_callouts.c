@@ -47,7 +47,7 @@ static void list_collision_parts(struct text *list, const struct race_replay *co
     }
 }
 
-/* Returns the first of the callouts that this collision has no step for, or NULL. */
+/* Returns the first of the callouts that this race has no step for, or NULL. */
 static const struct lesson_callout *missing_step(const struct race_replay *collision,
                                                  const struct lesson_callout *callouts,
                                                  uint32_t count)
@@ -66,8 +66,8 @@ static bool all_apply_to(const struct lesson_callout *callouts, uint32_t count, 
     return true;
 }
 
-/* The Why screen draws a single collision, so the first example of some anomaly kind must
- * contain the steps of all callouts. */
+/* The Why screen draws a single race, so the first example of some anomaly kind must contain the
+ * steps of all callouts. */
 static void check_collision_parts(struct check *check, struct session *run,
                                   const struct lesson_callout *callouts, uint32_t count)
 {

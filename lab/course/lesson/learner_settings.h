@@ -26,9 +26,9 @@ struct own own_of(const struct lesson_text *text, uint32_t part);
 bool own_line(const struct lesson_run *run, const struct own *own, struct text *to,
               struct error *error);
 
-/* own_build_session returns a session with the line applied, which the caller runs to its end
- * and closes. own_measure reads its result. On failure, the error has a column if the line
- * itself is invalid. */
+/* learner_settings_build returns a session with the line applied, which the caller runs to its
+ * end and closes. learner_settings_measure reads its result. On failure, the error has a column
+ * if the line itself is invalid. */
 struct session *own_build_session(const struct lesson_run *run, const struct own *own,
                                   const char *line, struct error *error);
 bool own_measure(struct session *session, const struct own *own, struct value *counted,

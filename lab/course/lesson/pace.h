@@ -18,8 +18,8 @@ struct pace {
     unsigned count; /* 0 if the lesson sets no pace. */
 };
 
-/* Parses the text after `pace`. On failure, returns false and sets *wrong to the 0-based index
- * of the invalid word. */
+/* Parses the text after `pace`. On failure, returns false and sets *bad_word to the 0-based
+ * index of the invalid word. */
 bool pace_read(const char *words, struct pace *pace, unsigned *wrong);
 
 /* Returns the speed at an instant, and sets *until_ns to the time of the next change. */

@@ -46,7 +46,7 @@ void bouncer_import_text(struct given *given, const char *text);
  * none. */
 void database_host_read(const char *text, char host[128]);
 /* Splits synchronous_standby_names. Writes its prefix, such as "ANY 2 " or "", to `count`, and
- * returns the list of names within `words`. */
+ * returns the list of names within `text`. */
 const char *database_standbys(char *words, char count[32]);
 
 #endif

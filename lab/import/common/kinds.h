@@ -101,17 +101,17 @@ bool import_has(const char *text, const char *words);
 bool import_has_word(const char *text, const char *words);
 
 /* Returns whether the word is a placeholder that another program fills in: $NAME, ${NAME:-1gb}
- * or {{ name }}. `initial` receives its default value, or "" if it has none. */
+ * or {{ name }}. `default_value` receives its default, or "" if it has none. */
 bool import_placeholder(const char *word, char initial[64]);
 
-/* Converts `from` to a valid component name. For example, Cache_DB becomes cache-db. `otherwise`
+/* Converts `from` to a valid component name. For example, Cache_DB becomes cache-db. `fallback`
  * is used if nothing remains. A `number` above 1 adds a suffix such as -2, to make names unique. */
 void import_name(char name[32], const char *from, const char *otherwise, unsigned number);
 
 /* Adds a client that writes to the imported system. `target` is "to=cache" or "via=a,b". The
  * lines are commented out unless --with-client was given or an interactive user agrees. */
 void import_client(struct import *import, const char *target);
-/* Adds any other client on its own host. `words` are its parameters. */
+/* Adds any other client on its own host, with these parameters. */
 void import_client_as(struct import *import, const char *name, const char *machine,
                       const char *words);
 

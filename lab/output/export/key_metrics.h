@@ -7,8 +7,8 @@
 
 #include "lab/session/session.h"
 
-/* Calls `offer` with each metric name. A name may be repeated, and may not exist in this world.
- * The world must already be built. */
+/* Calls `callback` with each metric name. A name may be repeated, and may not exist in this
+ * world. The world must already be built. */
 void key_metrics_offer(struct session *session, void (*offer)(void *user, const char *name),
                        void *user);
 

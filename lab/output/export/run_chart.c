@@ -73,8 +73,8 @@ static void add_component_chart_row(struct run_chart *chart, const char *part,
     }
 }
 
-/* Adds the first default metric of each component, then the second of each, and so on. `users`
- * selects either the clients or all other components. */
+/* Adds the first default metric of each component, then the second of each, and so on.
+ * `select_clients` selects either the clients or all other components. */
 static void add_component_chart_rows(struct run_chart *chart, const struct world *world, bool users)
 {
     bool more = true;

@@ -22,7 +22,7 @@ struct run_chart;
 struct run_chart *run_chart_open(enum language language);
 void run_chart_close(struct run_chart *chart); /* Accepts NULL. */
 
-/* Given that another output needs a sample every `every_ns`, returns a sampling interval that
+/* Given that another output needs a sample every `interval_ns`, returns a sampling interval that
  * suits both. */
 uint64_t run_chart_share_samples(struct run_chart *chart, uint64_t every_ns);
 
@@ -37,7 +37,7 @@ void run_chart_closed(struct run_chart *chart, int variant);
 void run_chart_write(struct run_chart *chart, struct session *session, FILE *file);
 
 /* Charts a shared run by silently running its script again. Returns false and sets `error` if
- * the script is invalid. If `of` is given, the chart ends at that session's current time and
+ * the script is invalid. If `source` is given, the chart ends at that session's current time and
  * omits what its predictions hide. If it is NULL, the whole run is drawn. */
 bool run_chart_again(const char *script, size_t bytes, enum language language,
                      const struct session *of, FILE *file, struct error *error);

@@ -13,8 +13,7 @@
 #define HEIGHT 720
 #define RIGHT  1220
 #define MIN_PLOT_HEIGHT                                                                            \
-    110 /* In pixels. If the panels need more room, the picture grows taller.                      \
-         */
+    110 /* In pixels. The image grows taller if the panels need it. */
 #define PANELS              8
 #define MAX_DEFAULT_PANELS  3 /* The limit when the script watches no metric. */
 #define MAX_DEFAULT_CURVES  4

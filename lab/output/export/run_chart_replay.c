@@ -53,8 +53,8 @@ static void rows_hide(struct run_chart *chart, const struct session *of)
                 chart->rows[i].hidden = true;
 }
 
-/* Replays up to the current time of `of`. A script with `rewind` can pass that time more than
- * once, so if the states differ there, the replay continues to the end. */
+/* Replays up to the current time of `source`. A script with `rewind` can pass that time more
+ * than once, so if the states differ there, the replay continues to the end. */
 static bool replay_chart_session(struct session *session, const struct session *of)
 {
     enum session_state state = session_finish(session, of ? session_now(of) : TIME_NEVER);

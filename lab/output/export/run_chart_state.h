@@ -10,8 +10,8 @@
 /* The samples in a rate's one-second window, one per 0.1 s including both ends. */
 #define CHART_TENTHS 11u
 
-/* The range of the samples in one time slot. If least > most, no sample was taken or, when
- * `most` is 0, the metric had no value. */
+/* The range of the samples in one time slot. If min > max, no sample was taken or, when `max` is
+ * 0, the metric had no value. */
 struct slot {
     int64_t least, most;
 };
@@ -39,17 +39,17 @@ struct chart_row {
     char only[32]; /* The only variant that it applies to, or "" for all. */
     enum unit unit;
     enum metric_sense sense;
-    bool hidden; /* An open prediction asks about it. */
+    bool hidden; /* An open prediction asks about this metric. */
     bool known;  /* The metric has been found at least once, so its unit is known. */
     bool grows;  /* It is a counter that is shown as a rate. */
 };
 
 /* A command that was run, or a fault that occurred by itself. */
 struct chart_mark {
-    uint64_t time_ns, records; /* `records` is its world's trace record count at that time. */
+    uint64_t time_ns, records; /* `record_count` is its world's trace record count at that time. */
     uint32_t variants;         /* One bit per variant, or 0 for the world before the fork. */
     bool fault;                /* It is a fault, or a command that caused one. */
-    bool did;                  /* `words` is a command. */
+    bool did;                  /* `label` is a command. */
     char words[120];
 };
 

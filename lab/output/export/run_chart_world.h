@@ -23,8 +23,8 @@ struct chart_world {
     struct canvas parts; /* Has no cells if there is nothing to show. */
 };
 
-/* Captures what the screen would show of a world. `hides` is the session whose open predictions
- * must stay hidden, or NULL. The caller releases the canvas. */
+/* Captures what the screen would show of a world. `hiding_session` is the session whose open
+ * predictions must stay hidden, or NULL. The caller releases the canvas. */
 typedef void chart_world_taker(struct chart_world *to, struct world *world, enum language language,
                                const struct session *hides, int rows);
 /* The exports cannot depend on the screens, which are a higher layer, so the program sets this

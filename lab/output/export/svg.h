@@ -6,17 +6,8 @@
  * sheets or scripts, because presentation programs do not read them. The same calls always write
  * the same bytes.
  *
- *     struct svg_axis x = svg_axis_of(UNIT_DURATION, 0, longest_ns, 8);
- *     struct svg_axis y = svg_axis_of(UNIT_COUNT, 0, max_lost, 5);
- *     double left = SVG_MARGIN + svg_axis_room(&y);
- *     struct svg_plot plot = {.left = left, .top = 170, .width = 1220 - left, .height = 450,
- *                             .x = x, .y = y, .title = "writes lost", .below = "fsync takes"};
- *     svg_open(&svg, file, 1280, 720, "What a slow disk costs");
- *     svg_legend(&svg, SVG_MARGIN, 100, 1200, names, 2, SVG_LINE | SVG_MARKS);
- *     svg_plot(&svg, &plot);
- *     svg_curve(&svg, &plot, 0, points, count, SVG_LINE | SVG_MARKS);
- *     svg_curve(&svg, &plot, 1, others, other_count, SVG_LINE | SVG_MARKS);
- *     svg_close(&svg);
+ * To draw a plot, build its axes with svg_axis_of, and leave svg_axis_label_width pixels to its
+ * left. Then call svg_open, svg_legend, svg_plot, svg_curve for each curve, and svg_close.
  *
  * Coordinates are pixels from the top left corner. The y of a text is its baseline.
  */

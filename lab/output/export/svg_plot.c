@@ -23,8 +23,8 @@ static int64_t unit_step_base(enum unit unit)
     return unit == UNIT_RATE ? (int64_t)(RATE_ONE / 100000) : 1;
 }
 
-/* Returns the smallest of 1, 2, 5, 10, ... times `one` that covers the span in at most `steps`
- * steps. */
+/* Returns the smallest of 1, 2, 5, 10, ... times `base_step` that covers the span in at most
+ * `steps` steps. */
 static int64_t round_step(int64_t one, int64_t span, unsigned steps)
 {
     static const int64_t digits[] = {1, 2, 5};

@@ -13,7 +13,7 @@
 #include "lab/session/snapshot/look.h"
 #include "lab/base/paths/content_paths.h"
 
-#define PRICES_MOST 256 /* The most rows in a table. */
+#define PRICES_MOST 256 /* The maximum number of rows in a table. */
 
 struct money {
     uint64_t won, cents;
@@ -25,7 +25,7 @@ struct price {
 };
 
 struct prices {
-    uint32_t count; /* 0 if the table cannot be used, in which case `trouble` says why. */
+    uint32_t count; /* 0 if the table cannot be used, in which case `error_message` says why. */
     struct price rows[PRICES_MOST]; /* Sorted from the cheapest. */
     char path[CONTENT_PATH_BYTES];
     bool is_users;               /* It is the user's table, not the built-in one. */
@@ -37,13 +37,13 @@ struct prices {
 /* --- The table (table.c) ---------------------------------------------------------------------- */
 
 /* prices_load finds the table and reads it. prices_read parses a given text, and uses `path` in
- * messages. Both return false and set `trouble` on failure. */
+ * messages. Both return false and set `error_message` on failure. */
 bool prices_load(struct prices *prices);
 bool prices_read(struct prices *prices, const char *path, const char *text);
 /* Returns the table that prices_load found on the first call. It never returns NULL, and any
  * thread may call it. */
 const struct prices *prices_used(void);
-void prices_forget(void); /* Makes the next prices_used load the table again. */
+void prices_forget(void); /* Makes the next prices_get load the table again. */
 
 /* --- Costs (cost.c) --------------------------------------------------------------------------- */
 
@@ -54,7 +54,7 @@ const struct price *price_of(const struct prices *prices, uint64_t cores, uint64
 struct machine_cost {
     bool of_users; /* It hosts only clients, so it is not part of the system and costs nothing. */
     uint64_t cores, ram_bytes;
-    /* NULL if `of_users` is set or the machine is larger than every row. */
+    /* NULL if `is_client_host` is set or the machine is larger than every row. */
     const struct price *price;
 };
 
@@ -62,7 +62,7 @@ struct cost {
     struct money month; /* The total for the machines that have a price. */
     uint32_t machines;  /* Excludes client machines, but includes empty and powered-off ones. */
     /* The number of machines larger than every row, which make the real cost higher than
-     * `month`. */
+     * `monthly`. */
     uint32_t too_large;
     char first_too_large[NAME_BYTES];
 };
@@ -78,14 +78,14 @@ struct cost cost_of_look(const struct prices *prices, const struct look *look);
 
 /* --- Parsing and formatting (format.c) -------------------------------------------------------- */
 
-/* Parse an amount such as "45,000" in won, or "3.50" in dollars, which is stored as cents. They
- * return false if the word is not an amount. */
+/* These parse an amount such as "45,000" in won, or "3.50" in dollars, which is stored as cents.
+ * They return false if the string is not an amount. */
 bool money_parse_won(const char *word, uint64_t *won);
 bool money_parse_dollars(const char *word, uint64_t *cents);
 
 void money_add_won(struct text *text, uint64_t won, enum language language); /* 40,000 won */
 void money_add_dollars(struct text *text, uint64_t cents);                   /* $28, $3.50 */
-/* `amount` is in won if `won` is set, and otherwise in cents. */
+/* `amount` is in won if `is_won` is set, and otherwise in cents. */
 void money_add_amount(struct text *text, uint64_t amount, bool won, enum language language);
 /* Appends both currencies, as in "$28 (40,000 won)". In Korean, won comes first. */
 void money_add(struct text *text, struct money money, enum language language);

@@ -142,8 +142,8 @@ static bool errors_act(struct session *session, struct call *call)
 
 /* --- The report table ------------------------------------------------------------------------- */
 
-/* A row has either `print`, which is called once per world, or `act`, which handles the whole
- * command. */
+/* A report has either `print`, which is called once per world, or `handle`, which handles the
+ * whole command. */
 static const struct row {
     const char *name;
     const char *en, *ko;

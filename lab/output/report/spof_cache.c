@@ -27,7 +27,7 @@ struct cache_key {
 struct search {
     struct cache_key cache_key;
     uint32_t part_count;
-    char kept[]; /* The script, the used parts, and the rest of the struct spof. */
+    char kept[]; /* The script, the used entries of `parts`, and the rest of the struct spof. */
 };
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;

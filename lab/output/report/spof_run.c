@@ -244,7 +244,7 @@ static void count(struct spof_watch *watch, const struct world *world, uint64_t 
     part->unreachable = growth(watch->first.unreachable, end->unreachable);
 }
 
-/* Takes down the watched components at the world's current time. */
+/* Takes down the target components at the world's current time. */
 static void take_down_components(struct spof_run *run, struct session *session, struct world *world)
 {
     struct error refused;

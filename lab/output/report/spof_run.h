@@ -35,14 +35,14 @@ void islands_find(const struct world *world, struct islands *islands);
 void islands_free(struct islands *islands);
 
 /* Fills 1 + islands->count rows: the total, and then one per island if there are several. With
- * `losses`, it also looks up lost and unreachable writes, which is slower. */
+ * `include_losses`, it also looks up lost and unreachable writes, which is slower. */
 void spof_read_counts(struct world *world, const struct islands *islands, bool losses,
                       struct client_counts *rows);
 /* Fills an entry for each client, and then for each route. */
 void spof_read_clients(struct world *world, struct spof_client_tally *clients, uint32_t count);
 
-/* Returns all - out + in, which is the total with one island's counts replaced by those from
- * another run. */
+/* Returns total - removed + added, which is the total with one island's counts replaced by those
+ * from another run. */
 struct client_counts spof_replace_counts(const struct client_counts *all,
                                          const struct client_counts *out,
                                          const struct client_counts *in);
@@ -65,7 +65,8 @@ struct spof_try {
     struct spof *notes;
     /* A session at the time of the fault to copy, or NULL to run from the start. */
     const struct session *from;
-    struct session *session; /* With `from`, spof_open reuses the memory of the previous one. */
+    /* With `base_session`, spof_open reuses the memory of the previous session. */
+    struct session *session;
     bool acts_then;          /* Set once a script command acts at or after the time of the fault. */
 };
 
@@ -79,10 +80,10 @@ bool spof_go_to(struct session *session, uint64_t time_ns, struct error *error);
 #define SPOF_SAMPLE_INTERVAL_NS (100 * MS_NS) /* How often the request counts are sampled. */
 
 /* Tracks one component that is taken down. Its counts are those that all clients would see if it
- * were the only failure: at the fault (`first`), at the previous sample (`before`) and after the
- * settling period (`settled`). */
+ * were the only failure: at the fault (`at_fault`), at the previous sample (`previous`) and
+ * after the warm-up period (`settled`). */
 struct spof_watch {
-    uint32_t replicas[16], replica_count; /* The part had these replicas before the fault. */
+    uint32_t replicas[16], replica_count; /* The component had these replicas before the fault. */
     struct spof_part *part;               /* It has no command in the baseline run. */
     uint32_t island;
     struct client_counts first, before, settled;
@@ -103,7 +104,8 @@ struct spof_run {
     struct client_counts
         *log; /* The baseline run's counts at each sample, or NULL if there is only one island. */
     bool untouched;       /* This is the baseline run. */
-    uint32_t look, looks; /* The current sample's index in `log`, and the number of samples. */
+    /* The current sample's index in `baseline_samples`, and the number of samples. */
+    uint32_t look, looks;
     struct spof_watch *watches;
     uint32_t watch_count;
     struct spof_client_tally *settled, *end;
@@ -114,7 +116,7 @@ struct spof_run {
 };
 
 /* Runs one step of the search in the open session, using about `budget` events. The steps take
- * down the watched components and fill in their results, except for the per-client results. */
+ * down the target components and fill in their results, except for the per-client results. */
 enum spof_step spof_run_step(const struct spof *spof, struct spof_try *try, struct spof_run *run,
                              uint64_t budget, struct error *error);
 

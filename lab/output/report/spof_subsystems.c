@@ -38,7 +38,7 @@ static uint32_t find_island_root(uint32_t *of, uint32_t id)
     return id;
 }
 
-/* Joins every component that is named in `words` to the island of `id`. */
+/* Joins every component that is named in `text` to the island of `id`. */
 static void join_named_components(const struct world *world, uint32_t *of, uint32_t id,
                                   const char *words)
 {

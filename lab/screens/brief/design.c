@@ -203,7 +203,7 @@ void design_undo(struct model *model)
     struct design *design = design_of(model);
     if (design->replays) {
         design_restart(model);
-        /* Undoes a typed fault, or has nothing to undo. */
+        /* Undoes a typed fault, or reports that there is nothing to undo. */
     } else if (typed_count(model->session) || !design->before_count) {
         building_undo(model);
     } else {

@@ -251,7 +251,7 @@ void view_design(const struct model *model, struct canvas *canvas)
             (struct rect){body.row, body.column + body.columns + 1, body.rows, columns}, true);
     } else {
         int rows = ui_min((int)design->brief->need_count + 1, body.rows - MIN_MAP_ROWS);
-        /* A heading separates the list from the picture if there is a row to spare. */
+        /* A heading separates the list from the diagram if there is a row to spare. */
         rows += body.rows - rows >
                 ui_min(LOW_MAP_ROWS, map_height(&frame, body.columns, body.rows - rows, &map));
         requirements_draw(&frame, canvas, live_take_last_rows(&body, rows), false);

@@ -1,5 +1,6 @@
 /*
- * The screen that lists the design briefs, showing which ones the user has passed and at what cost.
+ * Implements the screen that lists the design briefs, showing which ones the user has passed and at
+ * what cost.
  */
 #include <stdio.h>
 
@@ -37,7 +38,7 @@ static void listed_add(struct model *model, const char *folder, const struct bri
     stored_design_read_status(model, brief, listed);
 }
 
-/* Reads all briefs. A brief with an error is skipped, and `why` receives the first error. */
+/* Reads all briefs. A brief with an error is skipped, and `error_text` receives the first error. */
 static void briefs_read(struct model *model, struct text *why)
 {
     struct briefs *briefs = briefs_of(model);

@@ -41,7 +41,7 @@ struct listed_brief {
     char folder[LINE_BYTES], title[LANGUAGES][120], asks[LANGUAGES][240];
     char intro[LANGUAGES][800], requirements[LANGUAGES][1000];
     uint32_t minutes;
-    uint64_t budget, best; /* In won if `won` is set, and otherwise in cents. */
+    uint64_t budget, best; /* In won if `is_in_won` is set, and otherwise in cents. */
     bool won, begun, passed;
 };
 
@@ -60,7 +60,7 @@ static inline struct briefs *briefs_of(const struct model *model)
     return screen_state(model, &briefs_screen);
 }
 
-/* design.c */
+/* --- design.c --------------------------------------------------------------------------------- */
 bool design_show(struct model *model, const char *script); /* Opens the script as the session. */
 void design_restart(struct model *model);
 bool design_do(struct model *model, const struct plan *from);
@@ -75,14 +75,14 @@ const char *design_hint(const struct model *model, uint32_t index);
 struct cost design_monthly_cost(const struct model *model);
 extern const struct listener design_listener;
 
-/* storage.c, which keeps designs in the progress file */
+/* --- storage.c, which keeps designs in the progress file -------------------------------------- */
 /* The caller frees the result. */
 char *stored_design_load(const struct model *model, const struct brief *brief);
 void stored_design_read_status(const struct model *model, const struct brief *brief,
                                struct listed_brief *listed);
 void stored_design_save(struct model *model, bool passed);
 
-/* trials.c */
+/* --- trials.c --------------------------------------------------------------------------------- */
 enum need_verdict { NOT_VERIFIED, PASSES, FAILS };
 enum need_verdict trials_verdict(const struct model *model, uint32_t requirement);
 /* The action that Enter performs. */
@@ -100,15 +100,15 @@ struct trial_event {
 bool trials_next_event(const char **lines, struct trial_event *event);
 bool trials_are_running(const struct model *model);
 
-/* draw.c, requirements.c and card.c */
+/* --- draw.c, requirements.c and card.c -------------------------------------------------------- */
 struct frame_context;
 void view_design(const struct model *model, struct canvas *canvas);
 void view_reading(const struct model *model, struct canvas *canvas);
 const char *design_amount(struct frame_context *frame, uint64_t amount);
 const char *requirements_score(struct frame_context *frame);
 int requirements_columns(const struct model *model);
-/* With `beside`, draws a narrow column beside the system. Otherwise each requirement has one
- * wide row. */
+/* With `is_side_column`, draws a narrow column beside the system. Otherwise each requirement has
+ * one wide row. */
 void requirements_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                        bool beside);
 /* Takes its rows from the bottom of `body`. */

@@ -31,7 +31,7 @@ static void draw_title(const struct model *model, struct canvas *canvas, struct 
     ui_text_ellipsis(canvas, 0, body.column, end - 2, STYLE_STRONG, title);
 }
 
-/* A lesson's picture is designed for the size that it has in the lesson. */
+/* A lesson's diagram is designed for the size that it has in the lesson. */
 static void draw_lesson(struct frame_context *frame, struct canvas *canvas, struct rect body)
 {
     struct canvas part;

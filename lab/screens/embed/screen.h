@@ -1,6 +1,6 @@
 /*
- * The embedded screen shows a running world without the rest of the interface, for a blog or a
- * slide.
+ * Declares the embedded screen, which shows a running world without the rest of the interface, for
+ * a blog or a slide.
  */
 #ifndef LAB_SCREENS_EMBED_SCREEN_H
 #define LAB_SCREENS_EMBED_SCREEN_H

@@ -1,4 +1,4 @@
-/* The screen for an experiment that is opened on its own, where nothing is hidden. */
+/* Declares the screen for an experiment that is opened on its own, where nothing is hidden. */
 #ifndef LAB_SCREENS_EXPLORE_SCREEN_H
 #define LAB_SCREENS_EXPLORE_SCREEN_H
 
@@ -7,17 +7,18 @@
 struct explore_request {
     const char *name;         /* The name of an experiment, a lesson or a file. */
     bool is_trusted;          /* It comes from the command line, so it may be a path. */
-    const char *const *words; /* `SETTING=VALUE`, `KEY@TIME`, `FIELD=VALUE` and `question=NAME` */
+    /* Each is `SETTING=VALUE`, `KEY@TIME`, `FIELD=VALUE` or `question=NAME`. */
+    const char *const *words;
     int word_count;
     const char *compared; /* The setting to select, or NULL. */
-    const char *question; /* It is selected before the words are read; "" is the default one. May be
-                             NULL. */
+    /* The question to select before the arguments are read, "" for the default one, or NULL. */
+    const char *question;
 };
 
 /* Its `open` takes the index of a built-in experiment. */
 extern const struct screen experiment_screen;
 
-/* Opens the experiment and reads the position. Returns NULL with the reason in `why`. */
+/* Opens the experiment and reads the position. Returns NULL with an explanation in `reason`. */
 struct experiment *explore_load_experiment(const struct explore_request *request,
                                            const struct experiment_tour **tour,
                                            struct explore_position *position,

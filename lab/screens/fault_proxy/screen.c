@@ -87,8 +87,8 @@ static void time_passes(struct model *model, uint64_t elapsed_ns)
     struct proxy_screen_state *proxy = proxy_screen_of(model);
     const uint64_t beat_ns = FAULT_PROXY_SECOND / BEATS_PER_SECOND;
     uint64_t before_ns = proxy->time_ns;
-    /* This omits time during which the computer was busy, but the real app waits through that
-     * too. */
+    /* `elapsed_ns` omits time during which the computer was busy, but the real app waits through
+     * that too. */
     (void)elapsed_ns;
     proxy->time_ns = model->wall_ns() - proxy->began_ns;
     model->redraw |= proxy->time_ns / beat_ns != before_ns / beat_ns;

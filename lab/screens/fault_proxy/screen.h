@@ -1,6 +1,6 @@
 /*
- * The fault proxy's screen shows a real server behind the proxy: the link's state, its connections
- * and how long each one waits.
+ * Declares the fault proxy's screen, which shows a real server behind the proxy: the link's state,
+ * its connections and how long each one waits.
  */
 #ifndef LAB_SCREENS_FAULT_PROXY_SCREEN_H
 #define LAB_SCREENS_FAULT_PROXY_SCREEN_H
@@ -13,8 +13,8 @@
 struct proxy_screen_event {
     uint64_t time_ns;
     uint32_t line;
-    /* If set, `what` is an enum line_news. Otherwise it is the enum line_state that a key
-     * selected. */
+    /* If set, `code` identifies an event that the proxy detected. Otherwise it is the link state
+     * that a key selected. */
     bool found;
     unsigned what;
 };
@@ -35,7 +35,7 @@ struct proxy_screen_state {
 extern const struct screen *const through_screens[];
 
 struct proxy_screen_state *proxy_screen_of(const struct model *model);
-/* The caller keeps ownership of `through`, whose clock is model->wall_ns. */
+/* The caller keeps ownership of `fault_proxy`, whose clock is model->wall_ns. */
 void proxy_screen_show(struct model *model, struct through *through);
 void proxy_screen_log_event(void *model, uint32_t line, enum line_news news);
 void view_through(const struct model *model, struct canvas *canvas);

@@ -9,7 +9,7 @@ enum { MAX_GROUPS = 3, FIRST_GROUP_COLUMN = 4 };
 
 struct group {
     uint32_t id;
-    uint64_t lag, stranded; /* `stranded` is the lag of partitions whose consumer has stopped. */
+    uint64_t lag, stranded; /* `stalled_lag` is the lag of partitions whose consumer has stopped. */
     uint32_t stopped, running;
     uint64_t rebalance_ns;
 };

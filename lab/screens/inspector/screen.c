@@ -1,4 +1,7 @@
-/* Draws the inspector's stage, and handles the keys that switch between its tabs and components. */
+/*
+ * Draws the inspector's header and status bar, and handles the keys that switch between its tabs
+ * and components.
+ */
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
@@ -218,7 +221,7 @@ static void leave(struct model *model)
         model->twins.large = inspector->variant_below;
         model_look(model);
     }
-    ladders_close(model); /* A lesson's picture must not inherit the selected connection. */
+    ladders_close(model); /* A lesson's diagram must not inherit the selected connection. */
     model_back(model);
     model->scroll = inspector->scroll_below;
 }

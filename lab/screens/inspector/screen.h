@@ -1,5 +1,6 @@
 /*
- * The inspector shows one component's settings, metrics, packets, writes and replication in tabs.
+ * Declares the inspector, which shows one component's settings, metrics, packets, writes and
+ * replication in tabs.
  */
 #ifndef LAB_SCREENS_INSPECTOR_SCREEN_H
 #define LAB_SCREENS_INSPECTOR_SCREEN_H

@@ -63,7 +63,7 @@ static inline const struct part *inspected(const struct model *model)
     return still_exists(model, part) ? part : NULL;
 }
 
-/* A lesson's run is its evidence, so it can be inspected but not changed. */
+/* A lesson's questions depend on its run, so the run can be inspected but not changed. */
 bool inspector_can_change(const struct model *model);
 bool code_tab_is_open(const struct model *model);
 void inspector_trace(struct model *model, uint64_t write);

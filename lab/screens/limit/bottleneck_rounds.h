@@ -1,7 +1,7 @@
 /*
- * Steps from one bottleneck to the next in rounds. Each round is a separate capacity search on the
- * current system plus the fixes of the earlier rounds. The search's runs are revealed slowly enough
- * to read.
+ * Holds the state of the limit finder (the "Find the limit" screen), which steps from one
+ * bottleneck to the next in rounds. Each round is a separate capacity search on the current system
+ * plus the fixes of the earlier rounds. The search's runs are revealed slowly enough to read.
  */
 #ifndef LAB_SCREENS_LIMIT_BOTTLENECK_ROUNDS_H
 #define LAB_SCREENS_LIMIT_BOTTLENECK_ROUNDS_H
@@ -26,9 +26,11 @@ struct walk {
     uint64_t since_ns;                /* Real time since the last run appeared. */
     uint64_t elapsed_ns;              /* Real time for which this round's search has been shown. */
     struct limit_progress progress;   /* The progress of the current run, as of the last redraw. */
-    /* The fix that Enter tries next. It is valid if walk_bottleneck() is not NULL. */
+    /* The fix that Enter tries next. It is valid if finder_bottleneck() is not NULL. */
     struct limit_changes fix;
-    bool fix_lifts;         /* The fix goes further than the change that the search has measured. */
+    /* The fix raises a connection limit to its ceiling, which goes further than the change that
+     * the search has measured. */
+    bool fix_lifts;
     uint64_t selected;      /* The load of the selected run; 0 selects the limit. */
     bool was_playing;       /* Whether the sandbox was playing when the screen opened. */
     char goal[FIELD_BYTES]; /* Conditions, separated by commas, that replace the file's goals. */
@@ -53,12 +55,13 @@ bool walk_open(struct model *model);
 /* Applies the fix and starts the next round. On failure, returns false as above and keeps the
  * current round. */
 bool walk_next_round(struct model *model);
-/* Repeats this round with other goals. Fails like walk_open(). */
+/* Repeats this round with other goals. Fails like finder_open(). */
 bool walk_set_goal(struct model *model, const char *goal);
-/* Applies the fixes to the open world as a single undo step. Fails like walk_open(). */
+/* Applies the fixes to the open world as a single undo step. Fails like finder_open(). */
 bool walk_apply_fixes(struct model *model);
 void walk_close(struct model *model);
-/* Like walk_close(), but also clears the goal and earlier results, for when the world is closed. */
+/* Like finder_close(), but also clears the goal and earlier results, for when the world is
+ * closed. */
 void walk_reset(struct model *model);
 
 /* Returns whether a run has ended but has not been shown yet. */

@@ -122,7 +122,8 @@ static bool label_beside(const struct plot *plot, int row, int column, enum styl
            label(plot, row, column + 2, style, text);
 }
 
-/* Anywhere but beside its bar, a run's label would seem to belong to a neighbour. */
+/* The label must stay beside its bar, because anywhere else it would seem to belong to another
+ * run. */
 static void label_pointing(const struct plot *plot, int row, int column, const char *text)
 {
     if (!label(plot, row, column - 3 - ui_width(text), STYLE_STRONG,

@@ -11,10 +11,10 @@ const char *findings_short_load(struct frame_context *frame, const struct walk *
                                 uint64_t load);
 const char *findings_unit(const struct walk *walk, enum language language); /* "requests/s" */
 const char *findings_latency(struct frame_context *frame, int64_t time_ns);
-/* "p99 74 ms", or how the run missed its goal. */
+/* Returns "p99 74 ms", or how the run missed its goal. */
 const char *findings_outcome(struct frame_context *frame, const struct walk *walk,
                              const struct limit_tried *run);
-/* "Change cores from 2 to 4 on web-1 and web-2." */
+/* Returns a sentence such as "Change cores from 2 to 4 on web-1 and web-2." */
 const char *findings_changes(struct frame_context *frame, const struct limit_changes *changes);
 
 /* Both strings are NULL without a guess or a limit, and a group has no badge. */

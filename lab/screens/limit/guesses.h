@@ -24,7 +24,7 @@ enum limit_guesses_read { LIMIT_GUESSES_READ, LIMIT_GUESSES_NO_NUMBER, LIMIT_GUE
 enum limit_guesses_read limit_guesses_add(struct limit_guesses *guesses, const char *words);
 /* Parses a load such as "40k" or "500/s". */
 bool limit_guesses_number(const char *words, int64_t *number);
-/* Adds a guess from the chat, replacing that writer's earlier guess. Returns false if the list
+/* Adds a guess from the chat, replacing that author's earlier guess. Returns false if the list
  * is full. */
 bool limit_guesses_set(struct limit_guesses *guesses, const char *writer, int64_t number);
 const char *limit_guesses_name(const struct limit_guesses *guesses, uint32_t index);

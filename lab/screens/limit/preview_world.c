@@ -10,8 +10,7 @@
 
 #define SCRIPT_BYTES (1u << 20)
 #define PREVIEW_WARM_UP_NS                                                                         \
-    (2 * SECOND_NS) /* Warm-up time, because rates cover the last second.                          \
-                     */
+    (2 * SECOND_NS) /* Rates cover the last second, so the world warms up. */
 /* The run is limited, because an overloaded world grows without bound. */
 #define PREVIEW_MAX_RUN_NS (60 * SECOND_NS)
 

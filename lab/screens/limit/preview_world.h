@@ -14,7 +14,7 @@ struct preview_world {
     uint64_t since_ns; /* Wall-clock time since the last animation beat. */
     unsigned beat;
     struct look look;
-    bool ready; /* `look` holds a valid snapshot. */
+    bool ready; /* `snapshot` is valid. */
 };
 
 /* Does nothing if the world already has this load. A load of 0 closes the world. `fix` may be

@@ -1,4 +1,7 @@
-/* Chooses what the chart plots: the latency, or a resource that runs out while it stays flat. */
+/*
+ * Chooses what the chart plots: the latency, or a resource that runs out while the latency stays
+ * flat.
+ */
 #ifndef LAB_SCREENS_LIMIT_SATURATION_H
 #define LAB_SCREENS_LIMIT_SATURATION_H
 

@@ -24,7 +24,7 @@
 /* --- Opening and leaving ---------------------------------------------------------------------- */
 
 /* Returns whether a search cannot reveal a lesson's answer. A lesson has asked all its questions
- * once it reaches Vary. */
+ * once it reaches the Fix step (the "vary" screen). */
 static bool is_search_spoiler_free(const struct model *model)
 {
     return model->session && !session_hides(model->session) &&

@@ -55,7 +55,7 @@ void alerts_draw(const struct model *model, struct canvas *canvas, struct rect a
 void graphs_draw(const struct model *model, struct canvas *canvas, struct rect area);
 void vitals_draw(const struct model *model, struct canvas *canvas, struct rect area);
 /* A card with text and buttons at the left, and the page's alert with its graph at the right.
- * `oncall` may be NULL. Returns the row after it. */
+ * `oncall` may be NULL. incident_card_draw() returns the row after the card. */
 struct incident_card {
     const char *title, *tag, *text, *button;
     struct oncall *oncall;
@@ -70,7 +70,7 @@ struct choices {
     const char *last; /* The word that is being typed. */
     struct choice {
         char rest[64]; /* A click appends it to the line. */
-        int typed;     /* The number of bytes of `last` that are shown before it. */
+        int typed;     /* The number of bytes of `last_word` that are shown before it. */
     } words[MAX_CHOICES];
     int count;
 };
@@ -80,10 +80,10 @@ void choices_draw(const struct choices *choices, struct canvas *canvas, struct r
 
 /* --- links.c: clicks in the console --------------------------------------------------------- */
 
-/* The console's `step` and `row_clicked`. */
+/* These are the console's `step` and `row_clicked` callbacks. */
 void link_count(struct model *model, int by);
 void link_follow(struct model *model);
-void console_submit(struct model *model); /* What Enter does (screen.c). */
+void console_submit(struct model *model); /* Handles Enter. It is defined in screen.c. */
 
 /* --- revealed_facts.c: facts that commands have revealed -------------------------------------- */
 

@@ -158,7 +158,7 @@ static bool press_digit(struct model *model, const struct key *key)
 static void open_selected(struct model *model)
 {
     const struct oncall_offer offer = on_call_of(model)->offers[on_call_of(model)->cursor];
-    on_call_open(model, offer.id); /* The offer was copied, because opening frees the list. */
+    on_call_open(model, offer.id); /* The entry was copied, because opening frees the list. */
 }
 
 static void copy_link(struct model *model)

@@ -15,7 +15,7 @@ static const char *colon(const char *who)
     return *who ? ": " : "";
 }
 
-/* Writes what `add` produces, if it produces anything. */
+/* Writes the text that `append` produces, if it produces any. */
 static void write_lines(struct document *document, enum style style,
                         void (*add)(struct oncall *oncall, struct text *to))
 {

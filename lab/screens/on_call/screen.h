@@ -35,7 +35,7 @@ struct on_call {
     enum oncall_stage stage; /* The stage that the screen currently shows. */
     uint64_t started_ms;
     uint32_t said;          /* The number of transcript entries that the screen has processed. */
-    uint32_t leaving;       /* `said` + 1 at the time when Esc asked for confirmation. */
+    uint32_t leaving;       /* `transcript_count` + 1 at the time when Esc asked for confirmation. */
     char ahead[LINE_BYTES]; /* A line that was typed while a command was running. */
     int scroll;             /* Lines from the document's anchor. Drawing keeps it in range. */
     int clicked;            /* The link that was clicked. See LINK_COMMAND. */

@@ -1,6 +1,7 @@
 /*
- * The list that `s` opens. The screen shows a few systems, the experiments and the user's own
- * systems. --plain and `outage list` show every world, which worlds/order arranges by topic.
+ * Declares the list of sandbox worlds that `s` opens. The screen shows a few systems, the
+ * experiments and the user's own systems. --plain and `outage list` show every world, which
+ * worlds/order arranges by topic.
  */
 #ifndef LAB_SCREENS_SANDBOX_WORLDS_H
 #define LAB_SCREENS_SANDBOX_WORLDS_H

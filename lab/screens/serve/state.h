@@ -1,4 +1,4 @@
-/* The state of the screen for the user's real app. */
+/* Declares the state of the screen for the user's real app. */
 #ifndef LAB_SCREENS_SERVE_STATE_H
 #define LAB_SCREENS_SERVE_STATE_H
 
@@ -12,7 +12,8 @@ struct serving {
     bool guessed;         /* The first guess was made, so the disk's contents are shown. */
     bool skipped;         /* No guess applies to the result. */
     bool no_values;       /* Values are hidden, because others may be watching. */
-    uint32_t guess, keys; /* `keys` is the number of keys that the app had before the last fault. */
+    /* The user's guess, and the number of keys that the app had before the last fault. */
+    uint32_t guess, keys;
     uint32_t faults; /* The number of faults since the guess, which applies only to the first. */
     /* Counts of half-open connections, which the main loop keeps up to date. */
     struct serve_half_open deaf;

@@ -1,4 +1,4 @@
-/* The state that the parts of the `outage serve` screen share while it is drawn. */
+/* Declares the state that the drawing functions of the `outage serve` screen share. */
 #ifndef LAB_SCREENS_SERVE_VIEW_H
 #define LAB_SCREENS_SERVE_VIEW_H
 
@@ -19,10 +19,10 @@ struct served_view {
     struct served_keys keys;
 };
 
-/* The app's commands and its acknowledged keys, side by side. */
+/* Draws the app's commands and its acknowledged keys, side by side. */
 void served_lists_draw(struct served_view *view, struct canvas *canvas, struct rect area);
 
-/* The card at the bottom: the guess, the result, or how to connect.  It leaves at least
+/* Draws the card at the bottom: the guess, the result, or how to connect. It leaves at least
  * `list_rows` of `body` to the lists, unless it needs an answer. */
 void served_card_draw(struct served_view *view, struct canvas *canvas, struct rect *body,
                       int list_rows);

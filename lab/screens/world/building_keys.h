@@ -1,4 +1,4 @@
-/* The keys that edit the sandbox's system: a, e, Del, u and w. */
+/* Declares the keys that edit the sandbox's system: a, e, c, Del, u and w. */
 #ifndef LAB_SCREENS_WORLD_BUILDING_KEYS_H
 #define LAB_SCREENS_WORLD_BUILDING_KEYS_H
 

@@ -116,7 +116,7 @@ bool menu_has_commands(const struct model *model)
     return at != 0;
 }
 
-/* Stores the field in the plan, and loads the command that is `by` lines further. */
+/* Stores the field in the plan, and loads the command that is `delta` lines further. */
 static void edit_step(struct model *model, int by)
 {
     /* It is static because it is large, and keys are handled one at a time. */

@@ -5,8 +5,7 @@
 #include "lab/app/view/live.h"
 
 #define PANEL_CHART_ROWS                                                                           \
-    6 /* A heading, three gridlines with a row between them, and the labels.                       \
-       */
+    6 /* A heading, three gridlines with a row between them, and the labels. */
 
 /* Draws the metrics, the latency and the events. With `tall`, which needs STATUS_CHART_ROWS
  * rows, the charts replace the status bar. */

@@ -1,4 +1,4 @@
-/* The button that runs what the current finding suggests. */
+/* Declares the button that runs what the current finding suggests. */
 #ifndef LAB_SCREENS_WORLD_SUGGESTION_H
 #define LAB_SCREENS_WORLD_SUGGESTION_H
 

@@ -69,7 +69,7 @@ static void list_used_row(struct race_subject *subject, const char *table, int64
     row->key = key;
 }
 
-/* An eviction has done its work even if the key was missing, so DEL is not among these. */
+/* An eviction is effective even if the key was missing, so DEL is not included. */
 static bool step_counts_its_changes(const struct route_step *step)
 {
     return step->type == STEP_UPDATE || step->type == STEP_DELETE || step->type == STEP_SET;

@@ -1,4 +1,7 @@
-/* Collects what the orders of a search have exercised, to tell a safe race from an untested one. */
+/*
+ * Records what the execution orders of a search have exercised, to tell a safe race from an
+ * untested one.
+ */
 #ifndef LAB_SEARCH_INTERLEAVINGS_COVERAGE_H
 #define LAB_SEARCH_INTERLEAVINGS_COVERAGE_H
 

@@ -14,8 +14,8 @@
 struct order_search {
     const struct race *race;
     uint32_t limit;
-    /* Each prefix ends with a decision that no other order has made there, and so stands for one
-     * order. Those before `next` have been played. */
+    /* Each prefix ends with a decision that no other order has made there, and so identifies one
+     * order. The prefixes before `next` have been played. */
     char (*prefixes)[ORDER_BYTES];
     uint32_t prefix_count, capacity, next;
     uint64_t *signatures; /* An open hash set with twice `capacity` slots, in which 0 is free. */

@@ -177,7 +177,8 @@ static bool has_line_to_run(const struct race_run *run)
     return can_run_next_line(run, 0) || can_run_next_line(run, 1);
 }
 
-/* Letting the time pass is then the learner's move, because it shows what the wait is for. */
+/* If so, advancing the time is left to the learner, because that move shows what the wait is
+ * for. */
 static bool has_wait_move_available(const struct race_run *run)
 {
     for (int i = 0; is_any_request_waiting(run) && i < run->race->move_count; i++)
@@ -186,8 +187,8 @@ static bool has_wait_move_available(const struct race_run *run)
     return false;
 }
 
-/* Only time can end a wait for which nobody has a line left: a deadlock check, a timeout, a lease,
- * or the start of a consumer. */
+/* If neither request has a line to run, only time can end a wait: a deadlock check, a timeout, a
+ * lease, or the start of a consumer. */
 static void wait_until_move_possible(struct race_run *run)
 {
     while (!has_line_to_run(run) && !has_wait_move_available(run)) {

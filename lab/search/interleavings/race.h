@@ -1,10 +1,11 @@
 /*
- * A race: two requests whose lines run one at a time, in an order that a learner or a search picks.
+ * Declares a race: two requests whose lines run one at a time, in an order that a learner or a
+ * search picks.
  *
  * An order is a string with one letter for each move: `a` or `b` for that request's next line,
  * RACE_STALL (stall.h), or the key of another move. The lines run in the simulator. After each
- * move, the clock goes on only until both requests are held before a line, wait for each other or
- * have ended.
+ * move, the clock advances only until both requests are paused before a line, wait for each other
+ * or have ended.
  */
 #ifndef LAB_SEARCH_INTERLEAVINGS_RACE_H
 #define LAB_SEARCH_INTERLEAVINGS_RACE_H
@@ -15,7 +16,7 @@
 #include "sim/route/hold.h"
 
 #define RACE_SIDES      2
-#define RACE_MOVES      12 /* Besides the two requests' lines. */
+#define RACE_MOVES      12 /* The maximum number of moves other than the two requests' lines. */
 #define RACE_INVARIANTS 4
 #define RACE_CHOICES    (RACE_SIDES + RACE_MOVES + 1)
 #define RACE_STALL      'W' /* No action can have this key, because it is uppercase. */
@@ -25,24 +26,26 @@
 
 struct race_request {
     uint32_t route;
-    uint32_t client;  /* It sends the request. With 0, the process starts the route by itself. */
-    uint32_t process; /* Only without a client. */
-    bool is_retry;    /* It repeats request A, so it can only follow A's first line. */
+    /* The client that sends the request. If it is 0, the process starts the route by itself. */
+    uint32_t client;
+    uint32_t process; /* Used only if there is no client. */
+    bool is_retry;    /* The request repeats request A, so it can start only after A's first line. */
     bool has_server_choice; /* A load balancer picks one of several servers for it. */
 };
 
-/* Something else that can happen once in an order, such as a crash. */
+/* An event that can happen once in an order, such as a crash. */
 struct race_move {
     char key;
-    int during;                       /* The request that must be under way, or RACE_NO_SIDE. */
-    const char *condition;            /* It must hold. May be NULL. */
+    int during;                       /* The request that must be in progress, or RACE_NO_SIDE. */
+    const char *condition;            /* A precondition of the move, or NULL. */
     char commands[2 * COMMAND_BYTES]; /* Each ends with a newline. */
     uint64_t wait_ns;                 /* The time that passes after the commands. */
     uint32_t line;
 };
 
 struct race {
-    struct session *start; /* Warmed up, with both routes held. Each order plays on a copy. */
+    /* A warmed-up session in which both routes are paused. Each order plays on a copy. */
+    struct session *start;
     struct race_request requests[RACE_SIDES];
     struct race_move moves[RACE_MOVES];
     int move_count;
@@ -57,14 +60,14 @@ struct race {
 };
 
 enum order_step_status {
-    ORDER_STEP_UNDER_WAY, /* It waits for the other request. */
+    ORDER_STEP_UNDER_WAY, /* The line is waiting for the other request. */
     ORDER_STEP_DONE,
     ORDER_STEP_SKIPPED, /* Its `if` was false, or its list was empty. */
     ORDER_STEP_FAILED,
     ORDER_STEP_INTERRUPTED /* Its process died, or the request never reached it. */
 };
 
-/* When a wait for a lock runs out, or a fixed lease expires. */
+/* The time at which a wait for a lock times out, or a fixed lease expires. */
 struct lock_deadline {
     uint64_t time_ns; /* 0 if there is none. */
     /* `move_count` is the number of moves in the order when the deadline was set. */
@@ -93,14 +96,15 @@ enum side_state { SIDE_UNSENT, SIDE_ARRIVING, SIDE_READY, SIDE_BUSY, SIDE_BLOCKE
 struct race_side {
     enum side_state state;
     struct held_run run; /* Its `origin.run` is 0 until the request has reached its route. */
-    int step;            /* The index of its line that is under way, or -1. */
+    int step;            /* The index of its step that is in progress, or -1. */
     int line_count;      /* The number of its moves so far. */
     uint64_t sent_ns;
     char outcome[NAME_BYTES]; /* Such as "ok" or "deadlock". It is empty if the process died. */
     int failed_step;          /* The index of its last move that had an error. */
     bool has_failed;          /* It has ended, and its outcome is an error. */
     bool has_timed_out_in_deadlock;
-    struct lock_deadline deadlines[ROUTE_LINES_MAX]; /* By the line of a lock or its `del`. */
+    /* Indexed by the line of a lock or of its `del`. */
+    struct lock_deadline deadlines[ROUTE_LINES_MAX];
 };
 
 enum order_outcome {
@@ -109,7 +113,7 @@ enum order_outcome {
     ORDER_BROKEN,   /* An invariant does not hold. */
     ORDER_DEADLOCK, /* The database or a timeout ended a deadlock, or a request waits forever. */
     ORDER_INCONCLUSIVE, /* The invariants hold, but no request succeeded even without a fault. */
-    ORDER_TOO_LONG,     /* It has ORDER_MAX_MOVES moves, and could go on. */
+    ORDER_TOO_LONG,     /* The order has reached ORDER_MAX_MOVES moves without finishing. */
     ORDER_ERROR
 };
 
@@ -131,8 +135,8 @@ struct race_run {
     bool met_timeout_deadlock;      /* Only a timeout or an expired lease has ended a deadlock. */
     struct race_coverage *coverage; /* A search sets it after race_run_open(). May be NULL. */
     enum order_outcome outcome;
-    bool is_excused; /* An invariant does not hold only because a request gave up its wait. */
-    uint32_t broken; /* A bit for each invariant that does not hold. */
+    bool is_excused; /* An invariant is violated only because a request gave up its wait. */
+    uint32_t broken; /* A bit for each violated invariant. */
     struct error error;
 };
 
@@ -151,7 +155,8 @@ int race_play_execution_order(struct race_run *run, const char *order);
  * results, so that they differ at most in when a wait began. */
 uint64_t race_hash_execution_order(const struct race_run *run);
 
-const struct race_move *race_find_move(const struct race *race, char key); /* Or NULL. */
+/* Returns NULL if no move has this key. */
+const struct race_move *race_find_move(const struct race *race, char key);
 const struct route_line *race_get_played_line(const struct race_run *run,
                                               const struct order_step *step);
 const struct route_step *race_get_played_step(const struct race_run *run,

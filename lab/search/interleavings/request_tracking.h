@@ -10,9 +10,9 @@ void race_finish_step(struct race_run *run, int index);
 
 /* These stop early if the run fails. */
 void race_advance_time(struct race_run *run, uint64_t time_ns);
-/* Runs until no line is under way, and until the last line's effects have had time to arrive. */
+/* Runs until no line is in progress, and until the last line's effects have had time to arrive. */
 void race_wait_until_idle(struct race_run *run);
-/* Runs until a request can go on or has ended. Returns false if that did not happen in time. */
+/* Runs until a request can continue or has ended. Returns false if that did not happen in time. */
 bool race_wait_for_state_change(struct race_run *run, uint64_t max_ns);
 
 #endif

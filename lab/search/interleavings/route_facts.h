@@ -12,7 +12,7 @@ bool route_facts_may_write(const struct route_step *step);
 /* Returns true if another request could see or change shared data between two of its steps. */
 bool route_facts_can_interleave(const struct route_definition *code);
 /* Returns a bit for each line that writes or calls, and that a search therefore has to exercise.
- * `rival` is the code of the other request. */
+ * `other` is the code of the other request. */
 uint32_t route_facts_list_writes(const struct route_definition *code,
                                  const struct route_definition *rival);
 /* Returns true if this process sends the step to a replica, and some route changes what it reads.

@@ -1,6 +1,6 @@
 /*
- * A stall: time passes between two lines, as it does during a GC pause or a slow query, until a
- * lock's `wait=` runs out or its fixed `lease=` expires.
+ * Models stalls, in which time passes between two lines, as it does during a GC pause or a slow
+ * query, until a lock's `wait=` runs out or its fixed `lease=` expires.
  */
 #ifndef LAB_SEARCH_INTERLEAVINGS_STALL_H
 #define LAB_SEARCH_INTERLEAVINGS_STALL_H

@@ -1,4 +1,7 @@
-/* The verdict of a search over all orders, and the reasons why a search can prove nothing. */
+/*
+ * Declares the verdict of a search over all orders, and the reasons why a search can be
+ * inconclusive.
+ */
 #ifndef LAB_SEARCH_INTERLEAVINGS_VERDICT_H
 #define LAB_SEARCH_INTERLEAVINGS_VERDICT_H
 
@@ -58,7 +61,7 @@ struct race_scope {
     bool has_untested_deadline; /* No stall can reach the end of a `wait=` or a `lease=`. */
 };
 
-/* The English word is also the value in JSON. */
+/* The English label is also the value in JSON. */
 const char *verdict_get_word(enum race_verdict verdict, enum language language);
 /* Returns RACE_GAP_KINDS if nothing was left untested. */
 enum race_gap_kind verdict_find_first_gap(const struct race_scope *scope);

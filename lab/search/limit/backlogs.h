@@ -24,7 +24,7 @@ void backlogs_sample(struct backlogs *backlogs, struct world *world, uint64_t co
                      uint64_t planned_ns);
 /* Call this when half of the planned time is over, or before the run's length is doubled. */
 void backlogs_half(struct backlogs *backlogs);
-/* Adds the growing backlogs to `judged`. Returns false if the run is too short to decide and
+/* Adds the growing backlogs to `judgment`. Returns false if the run is too short to decide and
  * `may_continue` is set. */
 bool backlogs_judge(const struct backlogs *backlogs, struct world *world, uint64_t counted_ns,
                     bool may_continue, struct goals_judged *judged);

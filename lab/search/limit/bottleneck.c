@@ -142,8 +142,8 @@ static bool drop_unsaturated_peers(struct diagnosis *diagnosis,
     return true;
 }
 
-/* Copies the raised groups to wall->moved. If any belong to the load generator, only those are
- * copied, because the system's bottleneck is unknown until the generator can send enough. */
+/* Copies the raised groups to bottleneck->fix. If any belong to the load generator, only those
+ * are copied, because the system's bottleneck is unknown until the generator can send enough. */
 static void collect_bottleneck_changes(const struct bottleneck_groups *groups,
                                        struct limit_wall *wall, bool *of_generator)
 {

@@ -10,12 +10,13 @@
 #include "lab/search/limit/limit.h"
 
 /*
- * Identifies the bottleneck by raising settings until a higher load passes. `before` holds the
- * changes with which `limit` passed and `breaks_at` failed. Fills in only wall->moved, with just
- * the new changes, and wall->words. The first bottleneck is always confirmed by a full run.
+ * Identifies the bottleneck by raising settings until a higher load passes. `prior_changes` holds
+ * the changes with which `limit` passed and `failing_load` failed. Fills in only bottleneck->fix,
+ * with just the new changes, and bottleneck->description. The first bottleneck is always confirmed
+ * by a full run.
  *
- * *of_generator is set if wall->moved holds settings of the load generator, which is not part of
- * the system. The caller should then search again with those settings.
+ * *is_generator is set if the fix holds settings of the load generator, which is not part of the
+ * system. The caller should then search again with those settings.
  */
 bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_changes *before,
                            uint64_t limit, uint64_t breaks_at, bool is_first,
@@ -26,8 +27,8 @@ bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_cha
 bool limit_bottleneck_find_for_retest(struct limit_trial_pool *pool,
                                       const struct limit_step *retest, struct limit_wall *wall);
 
-/* Tests recovery from a load above result->limit, and fills in went_back, recovers_at,
- * recovers_after_ns and cured. */
+/* Tests recovery from a load above result->limit, and fills in recovery_tested, recovers_at,
+ * recovers_after_ns and recovers_easily. */
 bool limit_recovery_find(struct limit_trial_pool *pool, const struct limit_changes *changes,
                          struct limit_result *result);
 

@@ -19,7 +19,8 @@ enum bottleneck_hint {
 struct bottleneck_row {
     enum kind_id kind; /* KIND_NONE means every kind that has the setting. */
     const char *key;
-    /* The value is multiplied by times / over. If `times` is 0, the row is not a setting. */
+    /* The value is multiplied by multiplier / divisor. If `multiplier` is 0, the row is not a
+     * setting. */
     uint32_t times, over;
     /* The `setting` of the matching struct resource_usage, or NULL if that equals `key`. */
     const char *sign;

@@ -1,17 +1,13 @@
 /*
- * How many chat users a server can sustain, quickly enough for an interactive table.
+ * Estimates how many chat users a server can sustain, quickly enough for an interactive table.
  *
- * A trial connects a number of users in silence, lets them chat, and judges the run by the goals of
- * `outage limit` (goals.h). It is shorter than a soak, so it also requires spare capacity in every
- * resource. A search is a series of trials, each in a new session. It starts with the world's own
- * number of users, so that this verdict is known first.
+ * A trial connects a number of idle users, lets them chat, and judges the run by the goals of
+ * `outage limit` (goals.h). It is shorter than a soak test, so it also requires spare capacity in
+ * every resource. A search is a series of trials, each in a new session. It starts with the world's
+ * own number of users, so that this verdict is known first.
  *
- *     while (!search.is_done) {
- *         capacity_trial_begin(&trial, open_the_world(), "crowd", search.next_users, &error);
- *         while (!capacity_trial_advance(&trial, 0)) {}
- *         capacity_search_record(&search, &trial.verdict);
- *         capacity_trial_end(&trial);
- *     }
+ * Until search.is_done is set, the caller begins a trial with search.next_users, advances it until
+ * it has a verdict, passes that verdict to capacity_search_record(), and ends the trial.
  */
 #ifndef LAB_SEARCH_LIMIT_CAPACITY_H
 #define LAB_SEARCH_LIMIT_CAPACITY_H
@@ -31,8 +27,8 @@ enum capacity_outcome {
     CAPACITY_OUTCOMES
 };
 
-/* Of the last three, a later one makes the earlier ones wait, so it is the cause if both are busy.
- */
+/* Threads wait for the pool, and both wait for the CPU, so if two of the last three are busy,
+ * the later one is the cause. */
 enum capacity_cause {
     CAPACITY_CONNECTIONS,
     CAPACITY_HEAP,
@@ -46,7 +42,8 @@ enum capacity_cause {
 struct capacity_verdict {
     uint64_t users;
     enum capacity_outcome outcome;
-    enum capacity_cause cause; /* If the server keeps up, it is what will run out first. */
+    /* If the server keeps up, this is the resource that will run out first. */
+    enum capacity_cause cause;
     uint64_t estimate;         /* An estimate of the limit. It is exact for CAPACITY_CONNECTIONS. */
 };
 
@@ -60,8 +57,9 @@ struct capacity_trial {
     uint32_t client, server;
     uint64_t send_rate, until_ns, counted_from_ns, window_ns;
     uint64_t max_connected, grew_ns;
-    double empty_use[CAPACITY_THREADS]; /* The shares in use before the first user. */
-    struct resource_list resources;     /* As they were when counting began, like the next two. */
+    double empty_use[CAPACITY_THREADS]; /* The utilization before the first user connects. */
+    /* These three members hold the values from the start of the measurement. */
+    struct resource_list resources;
     uint64_t cpu_ns;
     int64_t deliveries;
     struct goals_count count;
@@ -90,9 +88,10 @@ struct capacity_search {
 };
 
 void capacity_search_record(struct capacity_search *search, const struct capacity_verdict *verdict);
-/* Returns `passed`, rounded down to two digits unless a setting makes it exact. */
+/* Returns `max_passed`, rounded down to two digits unless a setting makes it exact. */
 uint64_t capacity_search_get_limit(const struct capacity_search *search);
-/* Returns whether the limit and its cause are known. Otherwise `passed` is only a lower bound. */
+/* Returns whether the limit and its cause are known. Otherwise `max_passed` is only a lower
+ * bound. */
 static inline bool capacity_search_has_limit(const struct capacity_search *search)
 {
     return search->is_done && search->failed.users != 0;

@@ -100,7 +100,7 @@ static uint64_t measure_held_resources(const struct capacity_trial *trial, doubl
 }
 
 /* Fills in the shares that the offered messages need. They come from the time that each delivery
- * has cost, so they do not depend on the luck of the window, and exceed 1 in an overload. */
+ * has cost, so they do not depend on chance in the window, and exceed 1 in an overload. */
 static void measure_busy_resources(const struct capacity_trial *trial, double *use)
 {
     struct world *world = world_of(trial->session);
@@ -249,7 +249,7 @@ static bool check_connecting_users(struct capacity_trial *trial)
     if (use[CAPACITY_HEAP] > max_use[CAPACITY_HEAP])
         return conclude_trial(trial, CAPACITY_OUT_OF_MEMORY, CAPACITY_HEAP,
                               (double)trial->max_connected * max_use[CAPACITY_HEAP]);
-    /* Neither a setting nor memory is in the way, so the handshakes themselves are too slow. */
+    /* Neither a setting nor memory is the limit, so the handshakes themselves are too slow. */
     return conclude_trial(trial, CAPACITY_CANNOT_CONNECT, CAPACITY_CPU,
                           (double)trial->max_connected);
 }

@@ -30,29 +30,29 @@ struct goals {
 };
 
 enum goal_kind {
-    GOAL_PILES_UP, /* Requests arrive faster than they complete. `found` is the number waiting. */
-    GOAL_OWN,      /* The custom goal goals.own[own] was violated. `value` is the measured value. */
-    GOAL_SLOW,     /* `found` is the p99 latency in ns. */
-    GOAL_FAILS,    /* `found` of `of` requests failed. */
-    GOAL_LEFT_OUT, /* Only `found` of `of` users are connected. */
-    GOAL_UNANSWERED, /* `found` of `of` requests have no response. */
-    GOAL_LOST,       /* `found` acknowledged writes were lost. */
+    GOAL_PILES_UP, /* Requests arrive faster than they complete. `actual` is the number waiting. */
+    GOAL_OWN,      /* The goal goals.custom[goal_index] was violated. `value` is the measured value. */
+    GOAL_SLOW,     /* `actual` is the p99 latency in ns. */
+    GOAL_FAILS,    /* `actual` of `reference` requests failed. */
+    GOAL_LEFT_OUT, /* Only `actual` of `reference` users are connected. */
+    GOAL_UNANSWERED, /* `actual` of `reference` requests have no response. */
+    GOAL_LOST,       /* `actual` acknowledged writes were lost. */
     /* The remaining kinds are backlogs. */
-    GOAL_GROWS,         /* `found` messages wait in the component, and the number is growing. */
-    GOAL_UNPROCESSED,   /* `found` published messages are waiting anywhere. */
-    GOAL_TABLE_GROWS,   /* `found` rows are waiting for a relay. */
-    GOAL_LAG_GROWS,     /* `found` is a database replica's lag in ns. */
-    GOAL_WRITES_BEHIND, /* `found` is the number of writes that a Redis replica lacks. */
-    GOAL_SATURATED      /* `found` is the utilization of a worker's threads, in percent. */
+    GOAL_GROWS,         /* `actual` messages wait in the component, and the number is growing. */
+    GOAL_UNPROCESSED,   /* `actual` published messages are waiting anywhere. */
+    GOAL_TABLE_GROWS,   /* `actual` rows are waiting for a relay. */
+    GOAL_LAG_GROWS,     /* `actual` is a database replica's lag in ns. */
+    GOAL_WRITES_BEHIND, /* `actual` is the number of writes that a Redis replica lacks. */
+    GOAL_SATURATED      /* `actual` is the utilization of a worker's threads, in percent. */
 };
 
 struct goal_broken {
     enum goal_kind kind;
     char part[NAME_BYTES];
-    const char *metric; /* The component's metric that shows the violation. NULL for GOAL_OWN. */
+    const char *metric; /* The component's metric that shows the violation. NULL for GOAL_CUSTOM. */
     int64_t found, of;
     uint32_t own;
-    bool known; /* For GOAL_OWN, whether `value` is valid. */
+    bool known; /* For GOAL_CUSTOM, whether `value` is valid. */
     struct value value;
 };
 
@@ -84,8 +84,8 @@ struct goals_count {
  * false if it is not a condition, or if there are too many goals. */
 bool goals_parse(struct goals *goals, const struct command *goal, struct error *error);
 bool goals_parse_until(struct goals *goals, const char *words, struct error *error);
-/* Checks that the world has every metric that the goals name. On failure, *which is the invalid
- * goal. */
+/* Checks that the world has every metric that the goals name. On failure, *invalid_index is the
+ * invalid goal. */
 bool goals_check(const struct goals *goals, struct session *session, uint32_t *which,
                  struct error *error);
 

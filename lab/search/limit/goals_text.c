@@ -3,7 +3,7 @@
 
 #include "lab/search/limit/goals.h"
 
-/* {0} is the component, {1} is `found` and {2} is `of`. */
+/* {0} is the component, {1} is `actual` and {2} is `reference`. */
 static const char *const violation_templates[][LANGUAGES] = {
     [GOAL_PILES_UP] = {"requests arrive faster than they complete",
                        "요청 유입 속도가 처리 속도보다 빠릅니다"},

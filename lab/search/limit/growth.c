@@ -270,7 +270,7 @@ static void growth_predict_latency(const struct growth *growth, const struct gro
                              run_ns + (goal_ns / p99_ns - 1) * (double)last.max / slope);
 }
 
-/* Copy-on-write can double the memory of Redis while it saves, and no trend announces that. */
+/* Copy-on-write can double the memory of Redis while it saves, and no trend predicts that. */
 static bool growth_fork_may_exhaust_memory(struct world *world, uint32_t store)
 {
     if (!parameter_text(world, store, STORE_SAVE)[0] &&

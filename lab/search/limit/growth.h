@@ -1,5 +1,6 @@
 /*
- * What is still growing at the end of a run that passed: ports, memory, unwritten data or a queue.
+ * Tracks the resources that are still growing at the end of a run that passed: ports, memory,
+ * unwritten data or a queue.
  *
  * Such a run says little about the next minutes, so the search extends it (verify.h), and reports
  * the resource that will run out first.

@@ -1,6 +1,6 @@
 /*
- * Finds a world's capacity. The load is raised until a goal is violated, and the bottleneck (a
- * "wall" in the code) is identified by raising settings until the load passes.
+ * Finds a world's capacity. The load is raised until a goal is violated, and the bottleneck is
+ * identified by raising settings until the load passes.
  *
  * Open a search with limit_open(), call limit_work() until it returns false, and free it with
  * limit_close(). limit_result() can be read between the calls.
@@ -64,10 +64,10 @@ struct limit_wall {
 /* The stages of a search. Each comment lists the results that are known at that stage, in
  * addition to those of the earlier stages. */
 enum limit_stage {
-    LIMIT_SEARCHING,  /* `tried`. */
-    LIMIT_DIAGNOSING, /* `outcome`, `limit`, `breaks_at`, `held` and `broke`. */
-    LIMIT_VERIFYING,  /* walls[0], except for its limit. */
-    /* The verified limit, `lowest`, `seeds` and `retest`, which make the first answer. */
+    LIMIT_SEARCHING,  /* `trials`. */
+    LIMIT_DIAGNOSING, /* `outcome`, `limit`, `failing_load`, `at_limit` and `at_failure`. */
+    LIMIT_VERIFYING,  /* bottlenecks[0], except for its limit. */
+    /* The verified limit, `lowest`, `seeds` and `retest`, which make the headline. */
     LIMIT_TESTING_RECOVERY,
     LIMIT_TESTING_FIXES, /* `recovers_at`. */
     LIMIT_DONE
@@ -75,7 +75,7 @@ enum limit_stage {
 
 enum limit_outcome {
     LIMIT_FOUND,
-    LIMIT_NEVER_PASSES, /* Even a load of 1 fails, and `broke` gives the reason. */
+    LIMIT_NEVER_PASSES, /* Even a load of 1 fails, and `at_failure` gives the reason. */
     LIMIT_NEVER_FAILS,  /* No load failed. `limit` is the largest load that was tried. */
     LIMIT_NO_PORTS,     /* Likewise, because the machine `generator` ran out of ports. */
     LIMIT_FAILED        /* See `error`. */
@@ -113,9 +113,9 @@ struct limit_result {
     uint32_t tried_count;
     uint64_t trying; /* The load of the pending step, or 0 if there is none. */
     uint64_t limit, breaks_at;
-    struct goals_judged held, broke; /* The judgments at `limit` and at `breaks_at`. */
+    struct goals_judged held, broke; /* The judgments at `limit` and at `failing_load`. */
     struct route_outcomes outcomes;  /* Measured at `limit`. */
-    /* How long `outage run` must run at `breaks_at` to reproduce the failure. */
+    /* How long `outage run` must run at `failing_load` to reproduce the failure. */
     uint64_t breaks_within_ns;
     uint64_t lowest, highest;        /* The limit after and before it was verified. */
     uint32_t seeds;                  /* The number of seeds, all of which passed at `limit`. */
@@ -138,19 +138,20 @@ struct limit_result {
 
 struct limit_search;
 
-/* Builds the world and validates all options, which is quick. On failure, fills in `trouble` and
+/* Builds the world and validates all options, which is quick. On failure, fills in `error` and
  * returns NULL. */
 struct limit_search *limit_open(const char *script, size_t bytes,
                                 const struct limit_options *options, struct limit_trouble *trouble);
 /* Simulates about `budget` events on the caller's thread. Returns true if there is more to do. */
 bool limit_work(struct limit_search *search, uint64_t budget);
-/* Completes the search with `jobs` threads, or one per core if it is 0.  `goes_on` is called on the
- * caller's thread as steps finish and ten times a second; if it returns false, so does this. */
+/* Completes the search with `jobs` threads, or one per core if it is 0. `should_continue` is
+ * called on the caller's thread as steps finish and ten times a second; if it returns false, so
+ * does this. */
 bool limit_work_all(struct limit_search *search, unsigned jobs,
                     bool (*goes_on)(void *user, const struct limit_result *result), void *user);
 /* Returns the result so far. The pointer stays valid until the search is closed. */
 const struct limit_result *limit_result(const struct limit_search *search);
-/* Appends a world file that runs this load, with the first `moved` bottlenecks fixed. */
+/* Appends a world file that runs this load, with the first `fix_count` bottlenecks fixed. */
 void limit_script_add(struct text *text, const struct limit_search *search, uint64_t load,
                       uint32_t moved);
 void limit_close(struct limit_search *search); /* May be called at any stage. */

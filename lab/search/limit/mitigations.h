@@ -4,7 +4,7 @@
 
 #include "lab/search/limit/limit.h"
 
-/* In each change, `was` is the mitigation's current value, and `value` disables it. */
+/* In each change, `old_value` is the mitigation's current value, and `value` disables it. */
 void limit_mitigations_find(struct limit_changes *off, const struct world *world,
                             const struct limit_raised *raised);
 /* Appends the mitigations, such as "users breaker=yes, web queue=10". */

@@ -45,8 +45,8 @@ static void prefetch_next_steps(struct limit_trial_pool *bench, struct bisection
     }
 }
 
-/* Requests the step. With `in_full`, also requests its full run if the verdict came from a short
- * run. */
+/* Requests the step. With `needs_full_run`, also requests its full run if the verdict came from
+ * a short run. */
 static const struct limit_verdict *request_search_step(struct limit_trial_pool *bench,
                                                        struct limit_step step, bool in_full)
 {
@@ -199,8 +199,9 @@ static void record_limit_result(struct limit_search *search, const struct bisect
 
 enum found { FOUND_NOTHING, FOUND_GAP, FOUND_WALL };
 
-/* Finds the limit with the first `moved` bottlenecks fixed, and the bottleneck at that limit. If
- * the bottleneck is the load generator, its settings are raised and the search continues. */
+/* Finds the limit with the first `fix_count` bottlenecks fixed, and the bottleneck at that
+ * limit. If the bottleneck is the load generator, its settings are raised and the search
+ * continues. */
 static enum found find_limit_and_bottleneck(struct limit_search *search, uint64_t start,
                                             uint32_t moved, struct bisection *gap)
 {

@@ -9,8 +9,8 @@
 /* Appends the headline. If no load passes, it includes the command that reproduces the failure. */
 void limit_head_add(struct text *text, const struct limit_result *result,
                     const struct limit_options *options);
-/* Appends the rows that the screen shares with the command. `before` is an earlier search, or
- * NULL. Without `next`, everything after the first bottleneck is withheld. */
+/* Appends the rows that the screen shares with the command. `previous` is an earlier search, or
+ * NULL. Without `include_next`, everything after the first bottleneck is withheld. */
 void limit_findings_add(struct text *text, const struct limit_result *result,
                         const struct limit_brief *before, bool next, enum language language);
 /* Appends the rows below the headline, as far as they are known. */

@@ -1,7 +1,7 @@
 /*
- * Prepares the warmed-up ("settled") world from which steps are copied. All clients first connect
- * without sending. Then the file's own load runs, so that caches, pools and connections are as they
- * would be in production. The world is ready at a moment when nothing is queued.
+ * Prepares the warmed-up world from which steps are copied. All clients first connect without
+ * sending. Then the file's own load runs, so that caches, pools and connections are as they would
+ * be in production. The world is ready at a moment when nothing is queued.
  *
  * A step must not inherit the effects of a higher load. The warm-up load is therefore halved until
  * it does not exceed the step's load, and halved again while it builds a queue or causes failures.

@@ -15,8 +15,7 @@
 #define LINE_BYTES      (2 * COMMAND_BYTES)
 #define MAX_SEARCH_LOAD 1000000000000u
 #define DEFAULT_START_LOAD                                                                         \
-    50 /* The starting load if the file gives no number: 0/s, max or auto.                         \
-        */
+    50 /* The starting load if the file's is 0/s, max or auto. */
 
 struct opening {
     struct limit_trial_pool *bench;
@@ -40,7 +39,7 @@ static bool report_setup_error(struct opening *setup_context, const char *place,
     return false;
 }
 
-/* In the message, {0} is replaced with `given`. */
+/* In the message, {0} is replaced with `argument`. */
 static bool report_setup_message(struct opening *setup_context, const char *given, const char *en,
                                  const char *ko)
 {

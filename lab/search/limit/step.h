@@ -16,13 +16,13 @@
 
 #define LIMIT_CHANGES_MAX 256
 #define LIMIT_NOTES_BYTES 1024
-/* A crowd's first messages may fill the heap or the memory, so its short runs last at least this
- * long. */
+/* The first messages of WebSocket users may fill the heap or the memory, so their short runs
+ * last at least this long. */
 #define LIMIT_SHORT_CROWD_NS (2 * SECOND_NS)
 /* The seed, as `--seed` takes it, that all steps of the main search use. */
 #define LIMIT_SEED_FIRST 1u
 
-/* The command `set PART KEY=VALUE`. */
+/* The command `set COMPONENT KEY=VALUE`. */
 struct limit_change {
     char part[NAME_BYTES];
     char key[48];
@@ -43,10 +43,10 @@ enum limit_purpose {
     LIMIT_FOR_RECOVERY
 };
 
-/* An overload and recovery test: 10 s at the step's load, 10 s at `peak`, and then 30 s at
- * `down`. A short run may shorten each phase. */
+/* An overload and recovery test: 10 s at the step's load, 10 s at `peak_load`, and then 30 s at
+ * `recovery_load`. A short run may shorten each phase. */
 struct limit_wave {
-    uint64_t peak, down; /* If `peak` is 0, the load is constant. */
+    uint64_t peak, down; /* If `peak_load` is 0, the load is constant. */
 };
 
 struct limit_step {
@@ -61,7 +61,7 @@ struct limit_step {
     uint64_t short_ns;
     bool is_soak; /* The run is extended up to LIMIT_SOAK_NS while something grows. */
     enum limit_purpose purpose;
-    /* An optional observer. It is called when the measurement begins (`counted_ns` is 0), every
+    /* An optional observer. It is called when the measurement begins (`measured_ns` is 0), every
      * second, and at the end, from any thread. It must not modify the session. `notes` has
      * LIMIT_NOTES_BYTES, starts zeroed, and ends up in the verdict. Steps with different
      * observers are different steps. */

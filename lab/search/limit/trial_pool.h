@@ -49,9 +49,9 @@ struct limit_setup {
     /* The raised setting is a client's rate, send or connections. Other settings are applied
      * from the start. */
     bool raised_is_load;
-    bool ports_end_it; /* raised.most is the maximum that one machine's ports allow. */
+    bool ports_end_it; /* load_setting.max is the maximum that one machine's ports allow. */
     char generator[NAME_BYTES];
-    /* The wider port range for that machine. `part` is "" if it already had all ports. */
+    /* The wider port range for that machine. `component` is "" if it already had all ports. */
     struct limit_change ports;
     uint64_t own_ports;
     struct goals goals;
@@ -100,7 +100,7 @@ struct limit_search {
 
 /* Computes the result from the steps so far, and requests the missing steps (plan.c). */
 void limit_plan(struct limit_search *search);
-/* Appends a run to `tried`.  Returns NULL if that list is full. */
+/* Appends a run to `trials`. Returns NULL if that list is full. */
 struct limit_tried *limit_record_run(struct limit_result *result, uint64_t load, uint32_t moved,
                                      const struct limit_verdict *verdict);
 /* Stores the first seed's run at the limit in the result. */

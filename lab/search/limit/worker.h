@@ -1,6 +1,6 @@
 /*
- * The state of one worker. settle.c prepares the warmed-up ("settled") world, and step.c runs a
- * copy of it.
+ * Declares the state of one worker. settle.c prepares the warmed-up world, and step.c runs a copy
+ * of it.
  */
 #ifndef LAB_SEARCH_LIMIT_WORKER_H
 #define LAB_SEARCH_LIMIT_WORKER_H
@@ -11,7 +11,7 @@
 #define TICK_NS   (100 * MS_NS) /* The interval between two checks of the queues. */
 #define SETTLE_NS (5 * SECOND_NS)
 
-/* A full run aims at COUNT_REQUESTS requests, within these lengths. */
+/* A full run aims at MEASURE_REQUESTS requests, within these lengths. */
 #define COUNT_MAX_NS   (20 * SECOND_NS)
 #define COUNT_MIN_NS   (5 * SECOND_NS)
 #define COUNT_REQUESTS 200000
@@ -43,7 +43,7 @@ struct settled {
     bool is_ready;
     uint32_t seed;
     const struct limit_kept *changes;
-    /* How often the file's load was halved for the warm-up. SETTLED_SILENT means no load. */
+    /* How often the file's load was halved for the warm-up. WARM_UP_NO_LOAD means no load. */
     unsigned halvings;
     /* One bit for each number of halvings that left a queue or caused a failure. */
     uint64_t too_much;
@@ -69,8 +69,8 @@ struct limit_worker {
     enum phase phase;
     uint64_t until_ns, began_ns, planned_ns;
     int64_t asked;
-    /* While a crowd connects: the time of its next check, when it reached its peak, and that
-     * peak. */
+    /* While WebSocket or location users connect: the time of the next check, when their number
+     * reached its peak, and that peak. */
     uint64_t check_ns, grew_ns;
     int64_t max_connected;
     struct goals_base base;
@@ -92,7 +92,7 @@ static inline struct world *world_of(struct session *session)
     return session_variant(session, 0)->world;
 }
 
-/* A worker runs one step after another and keeps the settled world for the next one. */
+/* A worker runs one step after another and keeps the warmed-up world for the next one. */
 void limit_worker_begin(struct limit_worker *worker, const struct limit_setup *setup,
                         struct limit_entry *entry);
 /* Simulates about `budget` events and returns true once `verdict` is final. */

@@ -10,8 +10,9 @@ enum likely { LIKELY_UNUSED, LIKELY_ANY, LIKELY_SAME_KIND, LIKELY_REDUNDANT, LIK
 struct table {
     const struct world *world;
     uint32_t count;
-    uint32_t *row_of; /* For each component ID, its index in `parts` + 1, or 0 if it has none. */
-    uint8_t *likely;  /* A count * count matrix of enum likely, indexed by [lower][higher]. */
+    /* For each component ID, its index in `components` + 1, or 0 if it has none. */
+    uint32_t *row_of;
+    uint8_t *likely;  /* A count * count matrix of enum priority, indexed by [lower][higher]. */
 };
 
 static void raise_pair_priority(struct table *table, uint32_t a, uint32_t b, enum likely likely)

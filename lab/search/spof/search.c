@@ -62,7 +62,7 @@ static int compare_fault_sets(const void *a, const void *b)
     return (x->place > y->place) - (x->place < y->place);
 }
 
-/* Drops each set and pair that contains all components of an earlier set. named[a][a] marks a
+/* Drops each set and pair that contains all components of an earlier set. covered[a][a] marks a
  * single fault. */
 static void prune_redundant_sets(struct worst_search *search)
 {
@@ -155,7 +155,8 @@ static void set_release(void *state)
     worst_try_release(&((struct set_worker *)state)->try);
 }
 
-/* After a failure the runner still finishes the earlier trials, so only `goes_on` cancels it. */
+/* After a failure the runner still finishes the earlier trials, so only `should_continue`
+ * cancels it. */
 static bool round_poll(void *user)
 {
     const struct worst_search *search = user;

@@ -1,4 +1,4 @@
-/* Declarations shared by the files of the worst-case search. */
+/* Declares the state and functions that the files of the worst-case search share. */
 #ifndef LAB_SEARCH_SPOF_SEARCH_H
 #define LAB_SEARCH_SPOF_SEARCH_H
 
@@ -7,7 +7,7 @@
 #define WORST_GAPS_MAX 4
 
 struct worst_pair {
-    uint16_t first, second; /* Indexes into `parts`. */
+    uint16_t first, second; /* Indexes into `components`. */
 };
 
 struct worst_search {
@@ -39,7 +39,7 @@ bool worst_refuse(struct worst_search *search, const char *place, const char *en
 /* --- trial.c ------------------------------------------------------------------------------------
  */
 
-/* Advances `settled`.  Returns false if the search has ended. */
+/* Advances `warm_session`. Returns false if the search has ended. */
 bool worst_settle_until(struct worst_search *search, uint64_t until_ns);
 
 /* --- pairs.c ---------------------------------------------------------------------------------- */

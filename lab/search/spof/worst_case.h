@@ -59,12 +59,12 @@ struct worst_options {
     void *user;
 };
 
-/* Builds the world and warms it up. On failure, returns NULL with the reason in worst->trouble.
- * Call worst_free() in either case. */
+/* Builds the world and warms it up. On failure, returns NULL with the reason in the result's
+ * `error_message`. Call worst_free() in either case. */
 struct worst_search *worst_open(struct worst *worst, const char *script,
                                 const struct worst_options *options);
-/* Runs the search. On failure, returns false with the reason in worst->trouble. Without threads,
- * all trials run on the caller's thread. */
+/* Runs the search. On failure, returns false with the reason in the result's `error_message`.
+ * Without threads, all trials run on the caller's thread. */
 bool worst_find(struct worst_search *search);
 void worst_close(struct worst_search *search);
 void worst_free(struct worst *worst);

@@ -28,7 +28,7 @@ static void value_add(struct sweep_setting *setting, const char *value)
     setting->sets[setting->count++] = set;
 }
 
-/* Reads one value of a list and removes its quotes. Advances *words to the following comma or to
+/* Reads one value of a list and removes its quotes. Advances *text to the following comma or to
  * the end. */
 static bool value_next(const char **words, char value[VALUE_BYTES])
 {

@@ -62,16 +62,16 @@ void sweep_plan_close(struct sweep_plan *plan);
 
 /* --- sweep_metrics.c -------------------------------------------------------------------------- */
 
-/* Builds each combination, and chooses the metrics to record: `wanted`, or else the world's key
- * metrics. Prints the reason and returns false if a setting or a metric is invalid. */
+/* Builds each combination, and chooses the metrics to record: `requested`, or else the world's
+ * key metrics. Prints the reason and returns false if a setting or a metric is invalid. */
 bool sweep_choose_columns(const struct sweep_plan *plan, const char *const *wanted,
                           uint32_t wanted_count, struct sweep_columns *columns);
 
 /* --- sweep_tree.c ----------------------------------------------------------------------------- */
 
-/* A second ordering of the runs, by "place", in which a setting that takes effect later varies
+/* A second ordering of the runs, by position, in which a setting that takes effect later varies
  * faster. Runs that are identical up to times_ns[level] then occupy spans[level] consecutive
- * places. */
+ * positions. */
 struct sweep_tree {
     const struct sweep_plan *plan;
     uint32_t depth; /* The number of distinct times at which runs begin to differ. */
@@ -85,11 +85,12 @@ struct sweep_tree {
     uint32_t digit_count;
 };
 void sweep_tree_make(struct sweep_tree *tree, const struct sweep_plan *plan);
-/* Returns the number of the run at this place. */
+/* Returns the number of the run at this position. */
 uint64_t sweep_tree_run(const struct sweep_tree *tree, uint64_t place);
-/* Returns the place after all runs that are identical to this one up to times_ns[level]. */
+/* Returns the position after all runs that are identical to this one up to times_ns[level]. */
 uint64_t sweep_tree_end(const struct sweep_tree *tree, uint64_t place, uint32_t level);
-/* Skips runs of other shards.  Returns the next place of this shard from `place` on, or `end`. */
+/* Skips runs of other shards. Returns the next position of this shard from `position` on, or
+ * `end`. */
 uint64_t sweep_tree_wanted(const struct sweep_tree *tree, uint64_t place, uint64_t end);
 
 /* --- sweep_run.c ------------------------------------------------------------------------------ */
@@ -118,9 +119,9 @@ struct session_options sweep_options(const struct sweep_plan *plan, const char *
 
 /* --- sweep_scheduler.c ------------------------------------------------------------------------ */
 
-/* Executes all runs of the plan on its threads, and passes the outcomes to `take` in order, on
- * the caller's thread. Returns false if `take` returned false or a signal ended the sweep (see
- * sweep_signal()). */
+/* Executes all runs of the plan on its threads, and passes the outcomes to `deliver` in order,
+ * on the caller's thread. Returns false if `deliver` returned false or a signal ended the sweep
+ * (see sweep_signal()). */
 bool sweep_run_all(const struct sweep_plan *plan,
                    bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome),
                    void *user);

@@ -23,7 +23,7 @@
 #define OUTCOME_RING_SIZE    (4u * SWEEP_COMBINATIONS_MAX)
 #define PROGRESS_INTERVAL_MS 100u /* The interval between two progress lines. */
 
-/* The runs at the places from `next` up to `end` continue from one session. */
+/* The runs at the positions from `next` up to `end` continue from one session. */
 struct sweep_checkpoint {
     struct sweep_checkpoint *older;
     struct session *session; /* NULL if the runs start at 0 s. */

@@ -9,7 +9,7 @@
 #define BLANKS " \t\r"
 
 struct proxy_command {
-    enum line_state state; /* LINE_STATES means the `status` command. */
+    enum line_state state; /* ENDPOINT_STATES means the `status` command. */
     uint32_t first, end;   /* Range of servers that the command applies to. */
     uint64_t delay_ns;     /* 0 leaves the delay unchanged. */
 };

@@ -1,4 +1,4 @@
-/* The fault proxy's text commands, such as `cut db`, `slow 250ms`, `mend` and `status`. */
+/* Declares the fault proxy's text commands, such as `cut db`, `slow 250ms`, `mend` and `status`. */
 #ifndef LAB_SERVE_PROXY_COMMANDS_H
 #define LAB_SERVE_PROXY_COMMANDS_H
 

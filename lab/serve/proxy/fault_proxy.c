@@ -8,7 +8,7 @@
 #define PROXY_PORT_ATTEMPTS 100u
 #define ACCEPTS_MAX         64 /* Per event and loop iteration. */
 
-/* Opens the listening port of endpoint `i`, and stores the last port attempted in `tried`. */
+/* Opens the listening port of endpoint `i`, and stores the last port attempted in `last_port`. */
 static bool endpoint_listen(struct through *through, uint32_t i, uint16_t *tried)
 {
     uint32_t named = through->options.port, server = through->targets.at[i].at.port;

@@ -1,10 +1,10 @@
 /*
  * A fault-injecting TCP proxy between an app and its real servers on this computer. Each server has
- * a proxy endpoint (a `line`), which consists of a port on 127.0.0.1, the connections accepted on
- * it and at most one active fault.
+ * a proxy endpoint, which consists of a port on 127.0.0.1, the connections accepted on it and at
+ * most one active fault.
  *
  * Bytes are forwarded unchanged. The proxy knows no protocol and never exposes the data. The main
- * loop watches fault_proxy_descriptor and calls fault_proxy_turn when it is readable.
+ * loop watches fault_proxy_descriptor and calls fault_proxy_poll when it is readable.
  */
 #ifndef LAB_SERVE_PROXY_FAULT_PROXY_H
 #define LAB_SERVE_PROXY_FAULT_PROXY_H
@@ -84,7 +84,7 @@ struct line_snapshot {
     uint16_t port;
     enum line_state state;
     bool down;                 /* The last attempt to connect to the server failed. */
-    uint64_t for_ns, delay_ns; /* Time spent in this state, and the delay used by LINE_SLOW. */
+    uint64_t for_ns, delay_ns; /* Time spent in this state, and the delay used by ENDPOINT_SLOW. */
     struct line_counts counts;
     uint64_t rate; /* Responses in the last full second. */
     uint64_t held; /* Bytes buffered in the proxy. */

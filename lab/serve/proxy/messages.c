@@ -1,4 +1,4 @@
-/* Descriptions of the fault proxy's states and events. See messages.h. */
+/* Describes the fault proxy's states and events. See messages.h. */
 #include "lab/serve/proxy/messages.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* Messages shared by the fault proxy's screen and its plain-text commands. */
+/* Declares the messages that the fault proxy's screen and its plain-text commands share. */
 #ifndef LAB_SERVE_PROXY_MESSAGES_H
 #define LAB_SERVE_PROXY_MESSAGES_H
 

@@ -1,4 +1,4 @@
-/* State and functions shared by the files of the fault proxy. */
+/* Declares the state and functions that the files of the fault proxy share. */
 #ifndef LAB_SERVE_PROXY_STATE_H
 #define LAB_SERVE_PROXY_STATE_H
 

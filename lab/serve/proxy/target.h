@@ -1,6 +1,6 @@
 /*
- * The servers that `serve --through` proxies, which must run on this computer. Parsing a target
- * performs no name lookup and opens no socket.
+ * Declares the servers that `serve --through` proxies, which must run on this computer. Parsing a
+ * target performs no name lookup and opens no socket.
  */
 #ifndef LAB_SERVE_PROXY_TARGET_H
 #define LAB_SERVE_PROXY_TARGET_H

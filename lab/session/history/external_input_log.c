@@ -17,7 +17,7 @@
 #define HAS_SAME_TIME 0x20u /* Same time and event count as the previous input. */
 
 struct input_log_piece {
-    uint32_t refs; /* Number of stretches that refer to this chunk. */
+    uint32_t refs; /* Number of segments that refer to this chunk. */
     uint32_t used, limit;
     unsigned char bytes[];
 };
@@ -27,7 +27,7 @@ struct input_log_stretch {
     struct input_log_piece *piece;
     uint32_t from, to;
     uint64_t first;           /* Index of its first input. */
-    uint64_t time_ns, events; /* Position of the input before the stretch. */
+    uint64_t time_ns, events; /* Position of the input before the segment. */
 };
 
 /* --- Varints ---------------------------------------------------------------------------------- */
@@ -79,8 +79,8 @@ static struct input_log_stretch *stretch_new(struct input_log *tape)
     return &tape->stretches[tape->stretch_count];
 }
 
-/* Returns a stretch with room for `bytes` at its end, or NULL if out of memory. `always` ignores
- * the memory limit. */
+/* Returns a segment with room for `bytes` at its end, or NULL if out of memory. `ignore_limit`
+ * exempts it from the memory limit. */
 static struct input_log_stretch *reserve_log_bytes(struct input_log *tape, uint32_t bytes,
                                                    bool always)
 {

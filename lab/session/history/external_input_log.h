@@ -2,8 +2,8 @@
  * Records the input that external apps sent to a world, with the time and event count of each. This
  * part of a history is too large for its log of actions.
  *
- * A log (`tape`) is a sequence of append-only chunks. Logs with a common prefix share their chunks,
- * so a copy costs only an array of pointers. Each input takes its arguments plus about ten bytes,
+ * A log is a sequence of append-only chunks. Logs with a common prefix share their chunks, so a
+ * copy costs only an array of pointers. Each input takes its arguments plus about ten bytes,
  * because the rest is stored as a delta from the previous input.
  */
 #ifndef LAB_SESSION_HISTORY_EXTERNAL_INPUT_LOG_H
@@ -46,14 +46,14 @@ void input_log_clear(struct input_log *tape);
 /* Appends an input. Returns false and leaves the log unchanged if there is no room. Closing a
  * connection is exempt from the memory limit. */
 bool input_log_append(struct input_log *tape, const struct input_log_input *input);
-/* Returns true if there is room to append the input to `tapes` logs. */
+/* Returns true if there is room to append the input to `log_count` logs. */
 bool input_log_room(const struct input_log_memory *memory, const struct external_app_input *input,
                     uint32_t tapes);
 void input_log_truncate(struct input_log *tape,
                         uint64_t count); /* Keeps only the first `count` inputs. */
 /* Makes an empty log share the first `count` inputs of another. Returns false if out of memory. */
 bool input_log_share(struct input_log *tape, const struct input_log *from, uint64_t count);
-/* Appends the log `after`, whose first input must come after the last input of `tape`. */
+/* Appends the log `after`, whose first input must come after the last input of `log`. */
 bool input_log_join(struct input_log *tape, const struct input_log *after);
 uint64_t input_log_before(const struct input_log *tape,
                           uint64_t time_ns); /* Returns the number of inputs before `time_ns`. */

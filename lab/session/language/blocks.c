@@ -1,7 +1,7 @@
 /*
- * Route blocks: `route NAME` and the indented lines below it are one line of a script.
+ * Parses route blocks. `route NAME` and the indented lines below it are one line of a script.
  *
- * The block becomes the command's third word.  That word starts with a line break and keeps the
+ * The block becomes the command's third word. That word starts with a line break and keeps the
  * block's layout, so an offset into it gives the line and column of an error.
  */
 #include <string.h>

@@ -16,7 +16,7 @@ enum {
     /* Changes what happens or what is measured, so a shared run records it. */
     COMMAND_CHANGES = 2,
     COMMAND_LESSON = 4,      /* Allowed only in lessons. */
-    COMMAND_HOLDS_TIMED = 8, /* The nested command after `holds` words may be COMMAND_TIMED. */
+    COMMAND_HOLDS_TIMED = 8, /* The nested command after `nested_at` words may be COMMAND_TIMED. */
     COMMAND_FILES = 16,      /* Writes a file on this computer. */
     COMMAND_FOLDER = 32,     /* Writes a whole folder, which the browser build cannot offer. */
     COMMAND_EXPERIMENT = 64  /* Only Explore reads such a line, and a session skips it. */

@@ -1,4 +1,4 @@
-/* The parser of conditions that are not yet bound to a world. */
+/* Parses conditions that are not yet bound to a world. */
 #include "lab/session/language/goal.h"
 
 #include <string.h>

@@ -1,8 +1,6 @@
 /*
- * The numbers that a script lets its user choose.
- *
- *     field ram "RAM" 4GiB 1GiB..64GiB
- *     add server chat on chat-1 heap=${ram / 4}
+ * Declares fields, which are the numbers that a script lets its user choose. For example, after
+ * `field ram "RAM" 4GiB 1GiB..64GiB`, a script can say `add server chat on chat-1 heap=${ram / 4}`.
  *
  * Each ${EXPRESSION} is replaced before the script is read, so a field works in any command. A
  * script without `field` lines is never changed.
@@ -26,7 +24,7 @@ struct quantity {
 struct script_field {
     char name[NAME_BYTES];
     char labels[LANGUAGES][SCRIPT_FIELD_LABEL_BYTES];
-    const struct amount_unit *unit; /* That of the default, or NULL for a count. */
+    const struct amount_unit *unit; /* The unit of the default, or NULL for a count. */
     bool is_per_second;
     int64_t value, default_value, min, max; /* In bytes or nanoseconds, if there is a unit. */
 };

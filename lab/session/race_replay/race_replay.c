@@ -149,8 +149,8 @@ static void bars_fill(struct race_replay_trace *trace, struct traced_row *row)
         row->run->bar = row->after;
 }
 
-/* A trace that is too long keeps the rows around the last one marked `wrong`, and notes how many
- * are omitted. */
+/* A trace that is too long keeps the rows around the last one marked `is_anomaly`, and notes how
+ * many are omitted. */
 static void rows_copy(struct race_replay_trace *trace, struct race_replay *collision)
 {
     uint32_t count = 0, focus = 0;

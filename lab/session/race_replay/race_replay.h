@@ -67,7 +67,7 @@ struct race_replay {
     struct race_replay_row rows[RACE_REPLAY_ROWS_MAX];
 };
 
-/* Where no pair is found, show both texts, because some races leave no trace in the counters. */
+/* If no pair is found, show both texts, because some races leave no trace in the counters. */
 extern const struct words race_replay_none, race_replay_coverage;
 
 /* Lists the kept pairs of a kind that `route` counted, or that any route did if it is 0. */

@@ -290,7 +290,8 @@ static bool is_in_title(const struct traced_run *run)
     return run->side >= 0 && run->affected && !run->caller;
 }
 
-/* Does the side's title already name this run's process?  Its first run is always named. */
+/* Returns whether the side's title already names this run's process. Its first run is always
+ * named. */
 static bool process_is_named(const struct race_replay_trace *trace, const struct traced_run *run)
 {
     bool is_first = true;

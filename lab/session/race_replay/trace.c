@@ -122,7 +122,7 @@ static void item_add(struct text *text, const struct world *world, const struct 
         text_printf(text, ":%" PRId64, run->key);
 }
 
-/* Does the step use the row, key, lock or message that the anomaly is about? */
+/* Returns whether the step uses the row, key, lock or message that the anomaly is about. */
 static bool is_shared(const struct race_replay_trace *trace, const struct world *world,
                       const struct traced_run *run, const struct route_step *step)
 {

@@ -1,4 +1,4 @@
-/* The raw trace of a race replay, which is private to the files in this folder. */
+/* Declares the raw trace of a race replay, which is private to the files in this folder. */
 #ifndef LAB_SESSION_RACE_REPLAY_TRACE_H
 #define LAB_SESSION_RACE_REPLAY_TRACE_H
 

@@ -9,7 +9,8 @@
 #include "sim/net/connector.h"
 #include "sim/net/way.h"
 
-/* Merges the family of `part` into the family of `of`, which it replicates or can replace. */
+/* Merges the family of `component` into the family of `primary`, which it replicates or can
+ * replace. */
 static void merge_families(struct look *look, uint32_t part, uint32_t of)
 {
     const struct part *a = part ? look_part_id(look, part) : NULL;

@@ -46,14 +46,14 @@ struct ring_history {
 
 void ring_history_sample(struct ring_history *history, struct world *world);
 void ring_history_rewind(struct ring_history *history, uint64_t time_ns);
-/* Returns the assignment that `now` replaced, or NULL if there is none that is comparable. */
+/* Returns the assignment that `current` replaced, or NULL if there is none that is comparable. */
 const struct hash_owners *ring_history_previous(const struct ring_history *history,
                                                 const struct hash_owners *now, uint64_t now_ns);
 
 struct ring_share {
     int64_t users, moved_in; /* `moved_in` counts those of the users who had another server. */
 };
-/* Counts the users of now->servers[index].  `previous` may be NULL. */
+/* Counts the users of current->servers[index]. `previous` may be NULL. */
 struct ring_share ring_count_share(const struct hash_owners *now,
                                    const struct hash_owners *previous, uint32_t index);
 

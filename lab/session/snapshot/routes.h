@@ -16,7 +16,7 @@ enum code_bracket { BRACKET_NONE, BRACKET_OPENS, BRACKET_CONTINUES, BRACKET_CLOS
 
 struct code_line {
     char text[160];
-    struct route_command command; /* Only look_code_take() fills it in. */
+    struct route_command command; /* Only code_snapshot_take() fills it in. */
     char spring[LANGUAGES][32];   /* What the step is in a Spring application; empty if nothing. */
     uint8_t brackets[CODE_LANES]; /* enum code_bracket */
     uint8_t lock_lanes;           /* A bit for each lane whose bracket is that of a lock. */

@@ -116,8 +116,8 @@ struct status_visitor {
 void status_take_visiting(struct system_status *status, struct world *world,
                           const struct status_history *history,
                           const struct status_visitor *visitor);
-/* Whether random arrivals explain the difference between two estimates of a total, which grew by
- * `between` from one sample to the next.  They explain up to three standard deviations. */
+/* Returns whether random arrivals explain the difference between two estimates of a total, which
+ * grew by `increase` from one sample to the next. They explain up to three standard deviations. */
 static inline bool status_is_noise(int64_t difference, int64_t between)
 {
     return 4 * (double)difference * (double)difference <= 9 * (double)between + 16;

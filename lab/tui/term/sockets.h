@@ -23,8 +23,8 @@ struct sockets_callbacks {
     void *user;
     void (*opened)(void *user, uint32_t number, uint32_t port); /* `port` is the port's index. */
     void (*said)(void *user, uint32_t number, const char *at, size_t bytes);
-    /* The client has stopped sending. With `gone`, it no longer receives either and its number
-     * is free again. Otherwise it can receive until sockets_finish or sockets_reset. */
+    /* The client has stopped sending. If `is_closed`, it no longer receives either and its
+     * number is free again. Otherwise it can receive until sockets_finish or sockets_reset. */
     void (*ended)(void *user, uint32_t number, bool gone);
     /* Called with true when the client has stopped reading and the kernel's buffer is full, and
      * with false when it reads again. */

@@ -4,7 +4,7 @@
 
 #include "lab/tui/term/sockets.h"
 
-/* An epoll tag is a connection's number, TIMER, or FIRST_PORT plus a port's index. */
+/* An epoll tag is a connection's number, TIMER_EVENT_TAG, or FIRST_PORT_TAG plus a port's index. */
 #define TIMER      (SOCKETS_MAX + 1)
 #define FIRST_PORT (SOCKETS_MAX + 2)
 

@@ -23,7 +23,7 @@ bool streams_open(struct streams *streams); /* Returns false and sets errno on f
 void streams_close(struct streams *streams);
 void streams_wake(struct streams *streams, uint64_t wall_ns); /* 0 cancels the wakeup. */
 
-/* Events are edge-triggered: read or write until STREAM_WAITS before expecting another. */
+/* Events are edge-triggered: read or write until STREAM_WOULD_BLOCK before expecting another. */
 #define STREAM_EVENTS 256
 struct stream_event {
     uint32_t tag;
@@ -47,14 +47,14 @@ bool stream_port_set(struct streams *streams, struct stream_port *port, enum por
 void stream_port_close(struct stream_port *port);
 
 enum { STREAM_WAITS = -1, STREAM_BROKEN = -2, STREAM_NO_ROOM = -3 };
-/* Returns a stream or STREAM_WAITS. Returns STREAM_NO_ROOM if descriptors ran out and the
- * connection was reset. */
+/* Returns a stream or STREAM_WOULD_BLOCK. Returns STREAM_NO_DESCRIPTORS if descriptors ran out
+ * and the connection was reset. */
 int stream_accept(struct streams *streams, struct stream_port *port, uint32_t tag, uint16_t *from);
-/* Starts connecting and returns a stream, STREAM_BROKEN or STREAM_NO_ROOM. Once the stream is
- * writable, check stream_is_connected. */
+/* Starts connecting and returns a stream, STREAM_BROKEN or STREAM_NO_DESCRIPTORS. Once the
+ * stream is writable, check stream_is_connected. */
 int stream_connect(struct streams *streams, const struct loopback *to, uint32_t tag);
 bool stream_is_connected(int stream);
-/* These return a byte count, STREAM_WAITS or STREAM_BROKEN. A read of 0 bytes means end of
+/* These return a byte count, STREAM_WOULD_BLOCK or STREAM_BROKEN. A read of 0 bytes means end of
  * stream. */
 long stream_read(int stream, char *at, size_t bytes);
 long stream_write(int stream, const char *at, size_t bytes);

@@ -17,11 +17,11 @@ void ui_format_time(char *to, size_t bytes, uint64_t time_ns, enum language lang
 struct ui_series {
     const int64_t *values;
     int count;
-    int span;              /* The samples that the whole width stands for; 0 means `count`. */
+    int span;              /* The number of samples that fill the whole width; 0 means `count`. */
     int64_t max;           /* The top of the scale. */
     enum style style;      /* STYLE_FLOW, STYLE_WARN or STYLE_BAD. */
     const uint8_t *styles; /* Optional: a style for each sample. */
-    bool low_is_worse;     /* As for throughput. */
+    bool low_is_worse;     /* A lower value is worse, as with throughput. */
 };
 /* Returns the index of the worst sample in `column` of `columns`, or -1. */
 int ui_column_sample(const struct ui_series *series, int column, int columns);
@@ -89,7 +89,8 @@ struct ui_timeline {
     int span_count;
     int track_column,
         track_columns; /* If they are set, only the labels use the rest of the area. */
-    /* If it is set, the later events are left out rather than take the labels of these. */
+    /* If it is set, later events are omitted when they would displace the labels of this many
+     * first events. */
     int required_event_count;
     enum language language;
 };

@@ -44,7 +44,8 @@ struct rect ui_overlay(struct canvas *canvas, struct rect area, const struct ui_
         bool is_slab_edge = (cell->style == STYLE_YOU || cell->style == STYLE_SURFACE ||
                              cell->style == STYLE_BAND) &&
                             (strcmp(cell->bytes, "▄") == 0 || strcmp(cell->bytes, "▀") == 0);
-        if (is_slab_edge || canvas->flat) /* Without greys, the old text would compete. */
+        /* Without grey shades the old text cannot be dimmed, so erase it. */
+        if (is_slab_edge || canvas->flat)
             *cell = (struct cell){.bytes = " ", .width = 1};
         cell->style = STYLE_GRID;
         cell->background = STYLE_BASE;

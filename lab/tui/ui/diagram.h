@@ -27,7 +27,8 @@ struct ui_dots {
         int64_t amount;
         enum style style;
     } groups[UI_DOT_GROUPS];
-    int64_t capacity; /* What the grid stands for.  If it is small enough, one dot is one item. */
+    /* The amount that fills the grid. If it is small enough, one dot is one item. */
+    int64_t capacity;
     const char *unit; /* For a box's legend, with its space: " orders", "건".  NULL: no legend. */
     bool is_limit;    /* The capacity is a setting, such as the size of a pool, and not a scale. */
 };
@@ -39,7 +40,7 @@ enum ui_wire_state { WIRE_STILL, WIRE_FLOWING, WIRE_WAITING, WIRE_FAILING, WIRE_
 struct ui_wire {
     enum ui_wire_state state;
     bool leftward;
-    unsigned beat;             /* The animation step, which moves the dots. */
+    unsigned beat;             /* Advancing it moves the dots. */
     const char *above, *below; /* A label that does not fit is left out. */
 };
 void ui_wire(struct canvas *canvas, int row, int column, int columns, const struct ui_wire *wire);
@@ -73,9 +74,11 @@ struct rect ui_box(struct canvas *canvas, struct rect area, const struct ui_box 
 struct ui_node {
     struct ui_wire wire; /* From the box on its left. */
     struct ui_box box;
-    int columns;    /* Its width if there is room.  Set it, so that it stays as numbers grow. */
+    /* Its width if there is room. Set it so that the box does not resize as numbers grow. */
+    int columns;
     int extra_rows; /* Rows that the caller wants to draw into. */
-    int drop_order; /* If the row is too narrow, the highest goes first; 0 always stays. */
+    /* If the row is too narrow, the highest is dropped first; 0 is never dropped. */
+    int drop_order;
     bool hidden;    /* A wire takes its place, so that the other boxes stay where they are. */
     struct rect area, free; /* Set by ui_chain; both are empty for a box that was left out. */
 };

@@ -1,4 +1,4 @@
-/* A chart with a limit.  See chart.h. */
+/* Draws a bar chart that highlights where a metric passed its limit. */
 #include "lab/tui/ui/chart.h"
 
 #include "sim/engine/text.h"

@@ -1,8 +1,7 @@
 /*
- * Records where the named regions (`ui_part`) of a picture were drawn. While a canvas has such a
- * record, the widgets of diagram.h add to it, so that a screen can point at a region without
- * knowing the picture's layout. Boxes then have no legend for their dots, unless `keeps_legends` is
- * set.
+ * Records where the named regions of a picture were drawn. While a canvas has such a record, the
+ * widgets of diagram.h add to it, so that a screen can point at a region without knowing the
+ * picture's layout. Boxes then have no legend for their dots, unless `keeps_legends` is set.
  */
 #ifndef LAB_TUI_UI_PICTURE_REGIONS_H
 #define LAB_TUI_UI_PICTURE_REGIONS_H

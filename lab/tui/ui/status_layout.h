@@ -10,8 +10,8 @@
 #define UI_BAND_FIELDS 6
 #define UI_BAND_GAP    2
 
-/* One length of a field. Its first form has a label and makes the field appear. Each later form
- * has a longer label or more room for the value. */
+/* One size variant of a field. Its first form has a label and makes the field appear. Each later
+ * form has a longer label or more room for the value. */
 struct ui_band_form {
     int field;
     const char *label; /* NULL keeps the label. */

@@ -162,7 +162,7 @@ const char *ui_fit(int columns, const char *const *texts, size_t count)
     return "";
 }
 
-/* A piece of code stays on one line if it can, because people copy it by eye. */
+/* Inline code stays on one line if it fits, because users retype it. */
 static const char *word_end(const char *word, int columns)
 {
     const char *end = canvas_word_end(word);

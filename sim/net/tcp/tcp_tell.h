@@ -32,7 +32,7 @@ void tcp_ss_summary_add(const struct world *world, uint32_t machine, uint64_t li
 void tcp_nstat_add(const struct world *world, uint32_t machine, struct text *text);
 
 bool tcp_listens_at(const struct world *world, uint32_t component, uint64_t port);
-/* for a listening component */
+/* The component must be listening. */
 bool tcp_accept_queue_is_full(const struct world *world, uint32_t component);
 
 #endif

@@ -230,7 +230,7 @@ void virtual_ip_receive_segment(struct world *world, const struct event *event)
         const struct way *way = way_at(world, diverted.way);
         diverted_segment_reply_with_reset(world, &segment, way->from, way->to);
     } else if (fate == WIRE_ARRIVED) {
-        /* The reset is no sign of life from the machine that accepted the connection. */
+        /* The reset must not count as traffic from the machine that accepted the connection. */
         uint64_t heard_ns = way_at(world, connection->ways[1])->came_ns;
         tcp_segment(world, &segment);
         way_at(world, connection->ways[1])->came_ns = heard_ns;

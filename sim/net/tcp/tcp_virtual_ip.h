@@ -18,7 +18,7 @@ void virtual_ip_mark_dropped_by_firewall(const struct world *world, uint32_t ind
  * local port is free for that machine. */
 bool virtual_ip_redirect_syn(struct world *world, uint32_t index);
 
-/* Decides the fate of a segment whose sender has END_FORGOTTEN. */
+/* Where a segment goes if its sender has END_FORGOTTEN. */
 enum segment_route { ROUTE_TO_PEER, ROUTE_DROPPED, ROUTE_DIVERTED };
 /* With ROUTE_DIVERTED, the segment has been sent to the new holder of the address. */
 enum segment_route virtual_ip_route_segment(struct world *world, const struct segment *segment,

@@ -33,24 +33,25 @@ enum bus_type {
 enum node_flag {
     NODE_MASTER = 1,
     NODE_REPLICA = 2,
-    NODE_PFAIL = 4, /* This node gets no reply from it. */
-    NODE_FAIL = 8,  /* A majority of masters gets no reply from it. */
+    NODE_PFAIL = 4, /* This node gets no reply from the node. */
+    NODE_FAIL = 8,  /* A majority of masters gets no reply from the node. */
     NODE_HAD_REPLICAS = 256,
     NODE_NO_FAILOVER = 512
 };
 
-/* What this node knows about a node. A node's row is its index plus 1, and row 1 is this node. */
+/* What this node knows about a node. Node indexes start at 1, which is this node itself. */
 struct cluster_node {
     uint64_t name;               /* The node ID. */
     uint32_t component, machine; /* The node's address. */
     uint32_t flags;              /* enum node_flag */
-    uint32_t of;                 /* The row of its master, or 0. */
+    uint32_t of;                 /* The index of its master, or 0. */
     uint32_t slots;              /* The number of slots that it serves. */
     uint32_t link;               /* The connection that this node opened to it. */
     uint64_t config_epoch, offset;
     uint64_t ping_sent, pong_received, data_received;
     uint64_t linked, failed, voted, orphaned; /* The time of the last event of each kind. */
-    /* The hash of its last slot bitmap that matched `owner`, and the `version` at that time. */
+    /* The hash of its last slot bitmap that matched `owner`, and the `owner_version` at that
+     * time. */
     uint64_t claim, claim_version;
     uint64_t gossip; /* The last outgoing message that included it in the gossip. */
 };
@@ -75,7 +76,7 @@ struct cluster_manual {
     /* The paused master's replication offset, or UINT64_MAX until it has been received. */
     uint64_t offset;
     uint32_t ready;
-    uint32_t replica; /* On the master, the row of the replica that is being promoted. */
+    uint32_t replica; /* On the master, the index of the replica that is being promoted. */
 };
 
 struct cluster {
@@ -99,7 +100,7 @@ struct cluster {
     uint64_t claimed_version, claim;
     /* The slots of this node or its master, as sent in its messages. */
     uint64_t claimed[SLOT_WORDS];
-    uint16_t owner[SLOTS]; /* The row of each slot's owner, or 0. */
+    uint16_t owner[SLOTS]; /* The index of each slot's owner, or 0. */
 };
 
 /* Returns NULL if the server is not a cluster node. */
@@ -155,12 +156,12 @@ void slots_write(const struct cluster *cluster, uint32_t row, uint64_t slots[SLO
 /* Processes a node's claim to serve these slots in this epoch. */
 void slots_claimed(struct world *world, uint32_t id, uint32_t by, uint64_t epoch,
                    const uint64_t *slots);
-/* Returns the slot bitmap for this node's messages, and updates its hash in `claim`. */
+/* Returns the slot bitmap for this node's messages, and updates its hash in `slots_hash`. */
 const uint64_t *slots_of_messages(struct world *world, struct cluster *cluster);
 bool slots_match_table(struct world *world, struct cluster *cluster, uint32_t row, uint64_t claim,
                        const uint64_t *slots);
 void cluster_update_state(struct world *world, uint32_t id);
-/* Calls `take` for each range of slots with the same owner, in order. */
+/* Calls `visit` for each range of slots with the same owner, in order. */
 void slots_each(const struct cluster *cluster,
                 void (*take)(void *user, uint32_t first, uint32_t last, uint32_t row), void *user);
 
@@ -186,7 +187,8 @@ void bus_connect(struct world *world, uint32_t id, uint32_t row);
 void bus_drop(struct world *world, uint32_t id, uint32_t row); /* Closes the link to the node. */
 void bus_ping(struct world *world, uint32_t id, uint32_t row);
 void bus_pong(struct world *world, uint32_t id, uint32_t connection);
-/* Sends a PONG to all nodes or, with `siblings`, only to replicas of this node or its master. */
+/* Sends a PONG to all nodes or, with `siblings_only`, only to replicas of this node or its
+ * master. */
 void bus_broadcast_pong(struct world *world, uint32_t id, bool siblings);
 void bus_send(struct world *world, uint32_t id, uint32_t row, enum bus_type type);
 void bus_send_fail(struct world *world, uint32_t id, uint32_t about);
@@ -217,7 +219,7 @@ void fail_clear(struct world *world, uint32_t id, uint32_t about);
 void election_step(struct world *world, uint32_t id);
 void election_vote(struct world *world, uint32_t id, uint32_t by, const struct bus_head *request);
 void election_count_vote(struct world *world, uint32_t id, uint32_t by, uint64_t epoch);
-/* Makes this node a replica of `row`. */
+/* Makes this node a replica of the given node. */
 void cluster_set_master(struct world *world, uint32_t id, uint32_t row);
 void cluster_mark_as_master(struct cluster *cluster, struct cluster_node *node, bool self);
 /* Promotes this replica, which takes its master's slots and notifies all other nodes. */
@@ -246,11 +248,11 @@ void cluster_cron(struct world *world, uint32_t id);
 void cluster_before_sleep(struct world *world, uint32_t id);
 
 /* --- query.c: slot checks for requests -------------------------------------------------------- */
-/* Returns RESP_OK, RESP_MOVED (with the owner's component in *to), RESP_CLUSTERDOWN or
+/* Returns RESP_OK, RESP_MOVED (with the owner's component in *owner), RESP_CLUSTERDOWN or
  * RESP_UNSERVED. */
 enum resp_type cluster_check_slot(const struct world *world, uint32_t id, uint32_t slot, bool reads,
                                   bool read_only, uint32_t *to);
-/* Builds the CLUSTER SLOTS reply with its slot ranges. */
+/* Builds the CLUSTER SLOTS reply with the slot ranges of either the masters or the replicas. */
 struct message cluster_slots_reply(struct world *world, uint32_t id, bool of_replicas);
 
 /* --- cluster_command.c: CLUSTER ...

@@ -4,7 +4,7 @@
 struct slots_context {
     struct query *query;
     const struct cluster *cluster;
-    uint32_t master; /* The master's row, or 0 for any master. */
+    uint32_t master; /* The master's index, or 0 for any master. */
     uint32_t count;
 };
 

@@ -222,8 +222,8 @@ static void reply_to_blocked_command(struct world *world, uint32_t id, ref at, s
         query_send(world, id, waiting.connection, reply);
 }
 
-/* Runs a blocked command again, either because the key at argument `came` is ready or because it
- * may now proceed. Returns false if it stays blocked. */
+/* Runs a blocked command again, either because the key at argument `ready_key_arg` is ready or
+ * because it may now proceed. Returns false if it stays blocked. */
 static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
 {
     const struct waiting waiting = *waiting_at(world, at);

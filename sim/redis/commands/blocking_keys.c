@@ -84,7 +84,8 @@ void awaited_touched(struct world *world, uint32_t id, uint32_t key)
         *row = key;
 }
 
-/* Marks every awaited key as ready after a flush, which unblocks the readers of consumer groups. */
+/* Marks every key with blocked clients as ready after a flush, which unblocks the readers of
+ * consumer groups. */
 void awaited_flushed(struct world *world, uint32_t id)
 {
     struct region *region = &world->region;

@@ -38,7 +38,7 @@ struct redis_client_state {
     ref name;              /* Set by CLIENT SETNAME. */
     uint32_t database;     /* Set by SELECT. */
     uint64_t wrote_offset; /* The replication offset after the client's last write. */
-    struct vector queue;   /* struct queued */
+    struct vector queue;   /* struct queued_command */
     struct listening listening;
     struct listening shards; /* SSUBSCRIBE subscriptions, which have no patterns. */
     ref tracking;            /* The CLIENT TRACKING state, or 0 if tracking is off. */
@@ -64,7 +64,7 @@ struct waiting {
     ref words; /* The packed arguments. */
     uint32_t bytes;
     uint32_t connection;           /* 0 for `tell`, whose reply goes to the log. */
-    uint32_t why;                  /* enum waits */
+    uint32_t why;                  /* enum block_reason */
     uint32_t type;                 /* The enum object_type that it waits for. */
     uint32_t first_key, key_count; /* The range of key arguments. */
     ref keys;                      /* u32: the key numbers. */
@@ -83,11 +83,11 @@ struct watched {
 };
 
 struct visitors {
-    struct vector waiting;  /* refs to struct waiting, oldest first. */
+    struct vector waiting;  /* refs to struct blocked_command, oldest first. */
     struct vector released; /* u32: connections that have been unblocked and must be read again. */
     struct vector came;     /* u32: changed keys that a blocked command waits for. */
     struct dict awaited;    /* Maps a key number to its vector of blocked commands. */
-    struct vector watched;  /* struct watched */
+    struct vector watched;  /* struct watched_key */
     uint32_t listeners;     /* The number of clients with subscriptions. */
     uint32_t monitors;
     uint32_t for_replicas; /* A command is blocked in WAIT. */
@@ -136,7 +136,7 @@ static inline bool redis_client_is_subscribed(const struct redis_client_state *v
 uint32_t shards_deliver(struct world *world, uint32_t id, struct string channel,
                         struct string words);
 /* Records that the node no longer serves the slot. Its subscribers get `sunsubscribe` at the
- * next shards_leave. */
+ * next shard_channels_unsubscribe_removed. */
 void shards_slot_left(struct world *world, uint32_t id, uint32_t slot);
 void shards_leave(struct world *world, uint32_t id);
 

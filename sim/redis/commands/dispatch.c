@@ -299,8 +299,8 @@ static void flush_after_tell(struct world *world, uint32_t id)
 /* The commands to suggest when Redis has a command that is not simulated. */
 #define SIMULATED "GET SET DEL INCR EXPIRE LPUSH INFO CONFIG CLIENT ROLE"
 
-/* Returns true if Redis has the command or subcommand but the simulator does not. *here then
- * lists what is available. */
+/* Returns true if Redis has the command or subcommand but the simulator does not. *available
+ * then lists what is simulated. */
 static bool is_real_but_not_simulated(const struct string *words, uint32_t count, struct text *here)
 {
     const struct redis_command *row = command_find(words[0]);

@@ -8,8 +8,8 @@
 
 #define MEASURE_NS 100u /* The CPU time to compute one member's distance. */
 
-/* The single-word options, in the order of `names` in option_read, followed by the options that
- * take arguments. */
+/* The single-word options, in the order of `names` in parse_search_option, followed by the
+ * options that take arguments. */
 enum {
     WITH_DIST = 1,
     WITH_HASH = 2,

@@ -69,7 +69,7 @@ static void match_reply(struct reply *reply, const struct lcs *lcs, uint32_t i, 
         reply_integer(reply, bytes);
 }
 
-/* Walks the table backward and writes the common bytes to `to`. With IDX, also replies with the
+/* Walks the table backward and writes the common bytes to `out`. With IDX, also replies with the
  * matches and returns their number. */
 static uint32_t matches_find(struct reply *reply, const struct lcs *lcs, char *to)
 {

@@ -120,7 +120,7 @@ void redis_bpop(struct query *query)
         pop_or_wait(query, &pop, until_ns);
 }
 
-/* Parses "numkeys key ... LEFT|RIGHT [COUNT count]", starting at argument `at`. */
+/* Parses "numkeys key ... LEFT|RIGHT [COUNT count]", starting at argument `start`. */
 static bool pop_read(struct query *query, uint32_t at, struct pop *pop)
 {
     int64_t keys;

@@ -163,7 +163,7 @@ struct search {
     int64_t limit; /* The maximum number of elements to compare, or 0 for all. */
 };
 
-/* Parses an option's nonnegative value, or replies with the error `negative`. */
+/* Parses an option's nonnegative value, or replies with `error`. */
 static bool option_read(struct query *query, uint32_t i, int64_t *number, const char *negative)
 {
     if (string_number(query_word(query, i), number) && *number >= 0)

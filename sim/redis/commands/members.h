@@ -39,8 +39,8 @@ bool scan_options(struct query *query, uint32_t i, struct scan *scan); /* Starts
  * -----------------------------------------------------------------------------------
  */
 
-/* Implements HRANDFIELD key [count [WITHVALUES]]. `with` is the name of that last option, or
- * NULL if the command has none. */
+/* Implements HRANDFIELD key [count [WITHVALUES]]. `values_option` is the name of that last
+ * option, or NULL if the command has none. */
 void members_random(struct query *query, enum object_type type, const struct member_view *view,
                     const char *with);
 

@@ -4,8 +4,8 @@
 
 static const char not_a_float[] = "ERR value is not a valid float";
 
-/* Adds to the key's integer. With `edit`, the command is propagated exactly as the client sent
- * it. */
+/* Adds to the key's integer. With `log_verbatim`, the command is propagated exactly as the
+ * client sent it. */
 static void increment_key_by(struct query *query, int64_t delta, bool edit)
 {
     uint32_t key;

@@ -49,11 +49,11 @@ const struct redis_command *command_find(struct string name);
 /* Iterates in name order, and returns NULL at the end. */
 const struct redis_command *command_at(uint32_t i);
 bool command_tool(uint32_t i, struct tool_command *command); /* Does the same for the help. */
-/* Finds a subcommand. Its row has a name such as "CONFIG|GET". */
+/* Finds a subcommand, which has a name such as "CONFIG|GET". */
 const struct redis_command *command_find_subcommand(const struct redis_command *command,
                                                     struct string name);
 const struct redis_command *command_subcommand_at(uint32_t i);
-/* Advances *place to the next key argument, starting from 0. Returns false if there are no more.
+/* Advances *index to the next key argument, starting from 0. Returns false if there are no more.
  * This also handles commands like ZUNION, which have a numkeys argument before their keys. */
 bool command_key_next(const struct redis_command *row, const struct string *words, uint32_t count,
                       uint32_t *place);
@@ -76,7 +76,7 @@ struct query {
     uint64_t dirty;   /* The server's change counter before the command. */
     uint64_t cost_ns; /* CPU time beyond that of a small command. */
     uint64_t held_ns; /* How long the command stalls the main thread, as DEBUG SLEEP does. */
-    ref waited;       /* Its struct waiting, if the command has been blocked. */
+    ref waited;       /* Its struct blocked_command, if the command has been blocked. */
     uint32_t came;    /* The index of the key argument that woke the command, or 0. */
     bool waits;       /* The command is blocked, so there is no reply yet. */
     bool plain;       /* `tell` prints the reply raw. */
@@ -142,7 +142,8 @@ static inline bool query_key_is_ready(const struct query *query, uint32_t i)
 }
 /* Blocks the command until the client pause ends. */
 void query_pause(struct query *query);
-/* Blocks the command because its script does not end. waiting_script_over delivers the reply. */
+/* Blocks the command because its script does not end. blocked_reply_to_script delivers the
+ * reply. */
 void query_wait_script(struct query *query);
 void waiting_script_over(struct world *world, uint32_t id, struct reply *reply);
 /* Blocks WAIT, which runs again whenever replicas acknowledge. Returns false if it has timed out
@@ -169,8 +170,8 @@ void waiting_disconnect(struct world *world, uint32_t id);
 
 /* --- blocking_keys.c: the wait queues of keys ------------------------------------------------- */
 
-/* Returns the key's blocked commands as refs to struct waiting, oldest first, or NULL if there
- * are none. */
+/* Returns the key's blocked commands as refs to struct blocked_command, oldest first, or NULL if
+ * there are none. */
 struct vector *awaited_by(const struct world *world, uint32_t id, uint32_t key);
 void awaited_add(struct world *world, uint32_t id, uint32_t key, ref waiting);
 void awaited_remove(struct world *world, uint32_t id, uint32_t key, ref waiting);
@@ -195,7 +196,7 @@ static inline struct keyspace *query_keys(const struct query *query)
 }
 /* EXPIREAT and TIME use query_clock_ms, which is Unix time in milliseconds, based on the date at
  * which an app connected. Without an app, it counts from the start of the simulation. The server
- * always counts from that start internally, and query_own_ms converts to its clock. */
+ * always counts from that start internally, and query_to_simulated_ms converts to its clock. */
 /* The date of the simulation's start, or 0 if no app has connected. */
 uint64_t query_date_ms(const struct query *query);
 uint64_t query_clock_ms(const struct query *query);
@@ -208,7 +209,7 @@ static inline uint32_t query_key(const struct query *query, struct string name, 
 }
 /* Parses a database number. On failure, replies with an error and returns false. */
 bool query_database(struct query *query, uint32_t i, uint32_t *database);
-/* Returns the row of an existing key, or NULL. Unless `key` is NULL, *key becomes the key's
+/* Returns the entry of an existing key, or NULL. Unless `key` is NULL, *key becomes the key's
  * number, or UINT32_MAX if the name is unknown to the world. */
 struct key_row *query_row(struct query *query, struct string name, uint32_t *key);
 /* Looks up the key at argument `i`, and sets *object to its value, or to NULL if it does not

@@ -57,7 +57,7 @@ void redis_keys(struct query *query)
  */
 
 /* Finds the first key from *key onward that may exist, sets *key to its number, and returns its
- * row. Returns NULL if there is none, with *key set to 0, or if the search took too long, with
+ * entry. Returns NULL if there is none, with *key set to 0, or if the search took too long, with
  * *key set to where it must continue. */
 static const struct key_row *row_from(const struct query *query, uint32_t *key, uint32_t *misses)
 {
@@ -125,8 +125,8 @@ void redis_scan(struct query *query)
 /* --- RANDOMKEY -----------------------------------------------------------------------------------
  */
 
-/* Picks a random key. If few rows hold a key of this database, the random draws may all miss, so
- * it falls back to a linear search. */
+/* Picks a random key. If few entries hold a key of this database, the random draws may all miss,
+ * so it falls back to a linear search. */
 static uint32_t pick_random_key(struct query *query)
 {
     struct keyspace *keys = query_keys(query);

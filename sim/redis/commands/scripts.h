@@ -59,13 +59,15 @@ void script_run(struct query *query, const struct script *script, uint32_t keys,
 
 /* --- script_stuck.c --------------------------------------------------------------------------- */
 extern const char script_busy[];
-/* In state STUCK_NEW, EXEC saves the rest of its queue, and stuck_begins blocks the command. */
+/* In state SCRIPT_STUCK_NEW, EXEC saves the rest of its queue, and stuck_script_begin blocks the
+ * command. */
 void stuck_save_queue(struct query *exec, uint32_t next);
 void stuck_begins(struct query *query);
 bool stuck_allows(const struct query *query);
 /* Keeps the main thread busy with the script. Returns true if a loop iteration may run next. */
 bool stuck_spins(struct world *world, uint32_t id);
-void stuck_ends(struct world *world, uint32_t id); /* Finishes a script in state STUCK_KILLED. */
+/* Finishes a script in state SCRIPT_STUCK_KILLED. */
+void stuck_ends(struct world *world, uint32_t id);
 void stuck_forget(struct world *world, uint32_t id);
 
 #endif

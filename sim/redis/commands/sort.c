@@ -20,7 +20,7 @@ struct sorted {
     bool is_missing; /* The BY pattern names no value for this element. */
 };
 
-/* The space per element: its row, a spare row for the merge sort, and its digits. */
+/* The space per element: its item, a scratch item for the merge sort, and its digits. */
 #define ROW_BYTES (2 * sizeof(struct sorted) + MEMBER_DIGITS)
 
 struct sort {
@@ -179,7 +179,7 @@ static int rows_compare(const struct sort *sort, const struct sorted *one,
     return sort->descending ? -order : order;
 }
 
-/* A bottom-up merge sort that alternates between two arrays of rows. */
+/* A bottom-up merge sort that alternates between two arrays of items. */
 static void rows_sort(struct sort *sort, struct sorted *spare)
 {
     struct sorted *from = sort->rows, *to = spare;
@@ -213,7 +213,7 @@ static void reverse_sorted_rows(struct sort *sort)
 
 /* --- Results ---------------------------------------------------------------------------------- */
 
-/* Applies LIMIT, which selects the rows from *first to *first + *count - 1. */
+/* Applies LIMIT, which selects the items from *first to *first + *count - 1. */
 static void limit(const struct sort *sort, uint32_t *first, uint32_t *count)
 {
     int64_t start = sort->start < 0 ? 0 : sort->start;
@@ -223,7 +223,7 @@ static void limit(const struct sort *sort, uint32_t *first, uint32_t *count)
         (uint32_t)(sort->limit_count >= 0 && sort->limit_count < left ? sort->limit_count : left);
 }
 
-/* Receives the result values one by one. `word` is NULL for a missing value. */
+/* Receives the result values one by one. `value` is NULL for a missing value. */
 typedef void each_word(void *user, const struct string *word);
 
 static void words_each(struct query *query, const struct sort *sort, each_word *each, void *user)

@@ -27,7 +27,7 @@ void xstream_copy_to_key(struct query *query, const struct object *object, struc
 /* --- stream_groups.c -------------------------------------------------------------------------- */
 
 /* A command's effects on groups are propagated as other commands, in one transaction. Pass the
- * result of xlog_begin to xlog_end. */
+ * result of stream_propagate_begin to stream_propagate_end. */
 bool xlog_begin(struct query *query);
 void xlog(struct query *query, struct string key, const struct xcommand *command);
 void xlog_end(struct query *query, bool opened);

@@ -79,8 +79,8 @@ static const struct {
     {"PXAT", SET_PXAT, SET_KEEPTTL | SET_PERSIST | (SET_TIMES & ~SET_PXAT)},
 };
 
-/* Parses the options in `known`, starting at argument `first`. *time becomes the index of the
- * expiry argument, or 0. */
+/* Parses the options in `allowed`, starting at argument `first`. *expiry_arg becomes the index
+ * of the expiry argument, or 0. */
 static bool options_read(const struct query *query, uint32_t first, unsigned known,
                          unsigned *options, uint32_t *time)
 {

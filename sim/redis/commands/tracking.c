@@ -7,7 +7,7 @@
 
 /* The readers of a key or a prefix. */
 struct reader_set {
-    struct dict readers; /* The dictionary keys are struct reader. */
+    struct dict readers; /* The dictionary keys are struct client_ref. */
     /* For a prefix, the keys changed in this loop iteration and the connection that wrote each. */
     struct dict changed;
 };
@@ -20,7 +20,7 @@ struct invalidation {
 
 enum script_reads { SCRIPT_NONE, SCRIPT_RUNS, SCRIPT_HAS_READ };
 
-/* The target of visitors.tracked. */
+/* The target of client_registry.tracking_table. */
 struct tracked {
     struct dict keys, prefixes; /* The values are refs to struct reader_set. */
     struct vector due;          /* struct invalidation */

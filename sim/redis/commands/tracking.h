@@ -16,8 +16,7 @@ enum tracker_mode {
     TRACK_BROKEN = 16 /* The redirect connection has been closed. */
 };
 
-/* Identifies a client. A connection number is reused after it closes, but a client ID (`number`)
- * is not. */
+/* Identifies a client. A connection number is reused after it closes, but a client ID is not. */
 struct reader {
     uint32_t connection, number;
 };
@@ -44,10 +43,10 @@ void tracker_prefix_add(struct world *world, uint32_t id, struct redis_client_st
                         struct string prefix);
 void tracker_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);
 
-/* Runs a command and remembers the keys that it reads. Call this only while visitors.tracked is
- * set. */
+/* Runs a command and remembers the keys that it reads. Call this only while the server has a
+ * tracking table. */
 void tracking_run(struct query *query);
-/* Called before an entry is applied, and likewise only while visitors.tracked is set. */
+/* Called before an entry is applied, and likewise only while the server has a tracking table. */
 void tracking_changed(struct world *world, uint32_t id, const struct journal_entry *entry);
 /* Tells all tracking clients to drop their caches after FLUSHDB or FLUSHALL. */
 void tracking_flushed(struct world *world, uint32_t id);

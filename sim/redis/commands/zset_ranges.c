@@ -25,10 +25,10 @@ static bool score_cut(struct string word, bool is_high, struct cut *cut)
     return score_read_bound(word, is_exclusive, &cut->score);
 }
 
-/* Parses a lexicographic bound: [word, (word, - or +. */
+/* Parses a lexicographic bound: [member, (member, - or +. */
 static bool word_cut(struct string word, bool is_high, struct cut *cut)
 {
-    char first = word.at[0]; /* This is the terminating NUL for an empty word. */
+    char first = word.at[0]; /* This is the terminating NUL for an empty argument. */
     *cut = (struct cut){.behind = first == '+'};
     if (first == '+' || first == '-')
         return word.bytes == 1;

@@ -41,8 +41,8 @@ struct zadd {
 
 enum zadd_result { ZADD_NOTHING, ZADD_SAME, ZADD_ADDED, ZADD_UPDATED };
 
-/* Decides what ZADD does with a member, whose current score is `now` if it exists. *score
- * becomes the new score. */
+/* Decides what ZADD does with a member, whose score is `current` if it exists. *score becomes
+ * the new score. */
 static enum zadd_result decide_zadd_result(unsigned options, bool exists, uint64_t now,
                                            uint64_t *score)
 {

@@ -7,7 +7,7 @@
 
 void reply_score(struct reply *reply, uint64_t score);
 
-/* A run of `count` members that starts at rank `first`, and goes backward if `back` is set. */
+/* A run of `count` members that starts at rank `first`, and goes backward if `reverse` is set. */
 struct zset_span {
     uint32_t first, count; /* The span is empty if `count` is 0. */
     bool back;

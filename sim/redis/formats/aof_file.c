@@ -140,7 +140,7 @@ static void write_select_if_changed(struct output *output, const struct writing 
     *selected = database;
 }
 
-/* `open` is true if the command is already inside a transaction. */
+/* `in_transaction` is true if the command is already inside a transaction. */
 static void command_write(struct output *output, struct writing *writing, uint32_t first,
                           uint32_t last, bool open, uint32_t *selected)
 {

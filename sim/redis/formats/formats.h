@@ -21,7 +21,7 @@ struct writing {
 char *writing_buffer(struct writing *writing, uint32_t bytes);
 
 /* --- snapshot.c ------------------------------------------------------------------------------- */
-/* A part_writer that writes a whole snapshot. `what` is a struct writing. */
+/* A part_writer that writes a whole snapshot. `user` is a struct export_context. */
 void snapshot_write(struct output *output, void *what);
 
 /* --- rdb_values.c: RDB encodings of values

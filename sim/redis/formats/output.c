@@ -5,7 +5,7 @@
 
 /* --- The checksum ----------------------------------------------------------------------------- */
 
-/* table[k][b] is the CRC of byte b followed by k zero bytes, so that eight bytes can be
+/* crc_table[k][b] is the CRC of byte b followed by k zero bytes, so that eight bytes can be
  * processed at once. */
 static void init_crc64_table(struct output *output)
 {
@@ -64,7 +64,7 @@ static void append_to_output_buffer(struct output *output, const char *at, size_
     }
 }
 
-/* Returns the offset in the simulated file where byte `at` of the part begins. */
+/* Returns the offset in the simulated file where byte `offset` of the part begins. */
 static uint64_t simulated_file_offset(const struct output *output, uint64_t at)
 {
     return output->begin + at * output->span / output->bytes;

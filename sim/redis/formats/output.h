@@ -26,9 +26,9 @@ struct output {
     uint64_t kept;        /* The bytes of the part that lie before the end of the file. */
     bool measures;        /* Bytes are only counted, not written. */
     bool hurt;            /* The part is truncated or damaged. */
-    bool sums;            /* `sum` is being updated. */
+    bool sums;            /* `checksum` is being updated. */
     uint32_t used;        /* The bytes used in `buffer`. */
-    uint64_t sum;         /* The CRC-64 of the bytes since output_sum_begin. */
+    uint64_t sum;         /* The CRC-64 of the bytes since output_checksum_begin. */
     uint64_t table[8][256];
     char buffer[OUTPUT_BUFFER];
 };

@@ -68,7 +68,7 @@ void rdb_word(struct output *output, struct string word)
 
 /* --- Listpacks -------------------------------------------------------------------------------- */
 
-/* An element's encoding: a header, followed by `word_bytes` of the element's bytes. */
+/* An element's encoding: a header, followed by `data_bytes` of the element's bytes. */
 struct coded {
     uint8_t head[9];
     uint32_t head_bytes, word_bytes;
@@ -170,7 +170,7 @@ static void pairs_pack(struct output *output, const struct region *region,
 {
     struct object_piece piece;
     uint64_t bytes = 0;
-    bool scores = object->type == OBJECT_ZSET; /* A piece lists each score before its member. */
+    bool scores = object->type == OBJECT_ZSET; /* A batch lists each score before its member. */
     for (unsigned pass = 0; pass < 2; pass++) {
         piece.next = 0;
         if (pass == 1)

@@ -49,11 +49,11 @@ struct shelf {
     /* u64: one bit per entry, set if its write is acknowledged and present through that entry. */
     struct vector bits;
     struct vector blocks; /* One u32 per block of entries, counting the set bits. */
-    /* For each entry with MARK_REVIVED, a u32 holds the index of its row in `revived`. */
+    /* For each entry with MARK_SUPERSEDED, a u32 holds the index of its record in `superseded`. */
     struct vector revived_rows;
 };
 
-/* The part of the journal that a server's process holds, and the fate of the writes on that
+/* The part of the journal that a server's process holds, and the status of the writes on that
  * server. */
 struct log {
     uint32_t store;    /* The component, or 0 if it was removed. */
@@ -62,18 +62,18 @@ struct log {
     uint32_t revival;  /* The last entry that superseded lost writes. */
     uint64_t there;    /* Counts the acknowledged writes that are applied and not lost. */
     struct vector own; /* u32: the positions of the entries that this server wrote. */
-    /* struct shelf, one for each writer whose entries the server has ever held. */
+    /* struct writer_marks, one for each writer whose entries the server has ever held. */
     struct vector shelves;
-    struct vector places;  /* struct log_place, sorted by write. */
+    struct vector places;  /* struct write_position, sorted by write. */
     struct vector lineage; /* struct journal_interval */
     uint64_t stage[STAGE_COUNT];
-    struct vector revived; /* struct log_revived */
-    uint64_t max_holder;   /* No row of `revived` has a later holder. */
+    struct vector revived; /* struct superseded_write */
+    uint64_t max_holder;   /* No record in `superseded` has a later successor. */
     struct vector losses;  /* struct log_loss */
     /* struct log_loss with only `from`, `to` and `at_ns`. Kept only in worlds that have had a
      * flush. */
     struct vector faults;
-    /* struct journal_interval: lost entries whose cause journal_lose has not recorded yet. */
+    /* struct journal_interval: lost entries whose cause journal_record_loss has not stored yet. */
     struct vector missing;
     struct vector batches; /* struct log_batch */
 };
@@ -99,8 +99,8 @@ struct journal {
     struct vector texts;         /* struct journal_text */
     struct vector versions;      /* struct key_version, by position (sim/redis/versions.h) */
     struct key_names names;
-    /* u32: each picture's first index in `picture_rows`. Its rows end where the next picture's
-     * begin. */
+    /* u32: each checkpoint's first index in `checkpoint_intervals`. Its intervals end where the
+     * next checkpoint's begin. */
     struct vector pictures;
     struct vector picture_rows; /* struct journal_interval */
     uint32_t range_keys;        /* See journal_range_keys. */
@@ -183,10 +183,10 @@ static inline bool log_mark_is(unsigned mark, unsigned state)
 }
 uint32_t log_place(const struct world *world, const struct log *log, uint64_t write);
 void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_t position);
-/* These mark a write as present, because of the entry at `holder`, or as lost. */
+/* These mark a write as present, because of the entry at `successor`, or as lost. */
 void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t holder);
 void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_cause cause);
-/* Overwrites a row of `revived`, and records its index so that a loss needs no search. */
+/* Overwrites a record in `superseded`, and stores its index so that a loss needs no search. */
 void log_set_revived(struct world *world, struct log *log, uint32_t index, struct log_revived row);
 /* Called when the write's own entry is in the lineage again. */
 void log_unrevive(struct world *world, struct log *log, uint32_t write);

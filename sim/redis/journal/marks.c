@@ -75,7 +75,7 @@ static struct ledger_fate fate_of(unsigned mark)
 
 /* --- Positions, which differ from the ledger's only for writes applied more than once --------- */
 
-/* Returns the index of the first row for `write` or a later write. */
+/* Returns the index of the first record for `write` or a later write. */
 static uint32_t place_row(const struct world *world, const struct log *log, uint64_t write)
 {
     uint32_t low = 0, high = log->places.count;
@@ -154,7 +154,7 @@ HOT void set_bit(struct world *world, struct mark_slot mark_slot, bool set)
     blocks[number >> LOG_BLOCK_SHIFT] += set ? 1u : UINT32_MAX;
 }
 
-/* Counts a shelf's set bits from this entry number onward. */
+/* Counts a writer's set bits from this entry number onward. */
 static uint64_t count_shelf_bits_from(const struct world *world, const struct shelf *shelf,
                                       uint32_t number)
 {
@@ -217,7 +217,7 @@ COLD void journal_visit_above(const struct world *world, uint32_t member, uint64
     }
 }
 
-/* Returns the index in `revived` of the write at this position, or UINT32_MAX. */
+/* Returns the index in `superseded` of the write at this position, or UINT32_MAX. */
 static uint32_t revived_find(const struct world *world, const struct log *log, uint32_t place)
 {
     const struct mark_slot mark_slot = mark_slot_of(world, log, place);
@@ -250,7 +250,7 @@ static void revived_remove(struct world *world, struct log *log, uint32_t place)
     log->revived.count--;
 }
 
-/* Adds an acknowledged write at `place` to the log's counters, or removes it from them. */
+/* Adds an acknowledged write at `position` to the log's counters, or removes it from them. */
 static COLD void count_acked_write(struct world *world, struct log *log, uint32_t write,
                                    uint32_t place, uint32_t holder, bool there)
 {

@@ -62,7 +62,7 @@ static void large_shift(struct large *large, uint32_t limbs)
 
 /* --- Rounding --------------------------------------------------------------------------------- */
 
-/* Rounds away the lowest `cut` bits. */
+/* Rounds away the lowest `dropped_bits` bits. */
 static wide rounded(wide number, unsigned cut)
 {
     if (cut == 0)
@@ -101,7 +101,7 @@ static struct decimal decimal_of(wide number, int32_t exponent, bool negative)
                             .infinite = exponent - (int32_t)up + 64 > DECIMAL_EXPONENT_MAX};
 }
 
-/* Does the same for a big integer. `rest` is true if nonzero bits lie below its lowest bit. */
+/* Does the same for a big integer. `sticky` is true if nonzero bits lie below its lowest bit. */
 static struct decimal decimal_of_large(const struct large *large, int32_t exponent, bool rest,
                                        bool negative)
 {
@@ -135,7 +135,7 @@ static bool exponent_read(const char *c, const char *end, int32_t *exponent)
     return true;
 }
 
-/* Returns *large * 10^ten. */
+/* Returns *bigint * 10^power. */
 static struct decimal scaled(struct large *large, int32_t ten, bool negative)
 {
     uint32_t limbs = 0;

@@ -33,7 +33,7 @@ static void table_clear(struct region *region, struct dict_table *table)
     *table = (struct dict_table){0};
 }
 
-/* Allocates a table for this many rows. */
+/* Allocates a table for this many entries. */
 static bool table_new(struct region *region, struct dict_table *table, uint32_t rows)
 {
     uint32_t slots = DICT_INITIAL_SLOTS;
@@ -155,8 +155,8 @@ struct dict_row *dict_put(struct region *region, struct dict *dict, struct strin
 
 /* --- Removal ---------------------------------------------------------------------------------- */
 
-/* Returns the link that points to a row, which is a chain head or the previous row's `next`.
- * Sets *table to the table that has the row. */
+/* Returns the link that points to an entry, which is a chain head or the previous entry's
+ * `next`. Sets *table to the table that has the entry. */
 static uint32_t *link_to(const struct region *region, struct dict *dict, uint32_t index,
                          struct dict_table **table)
 {
@@ -183,7 +183,7 @@ static void links_move_up(const struct region *region, const struct dict_table *
         chains[i] -= chains[i] > index;
 }
 
-/* Closes the gap at `index` by shifting all later rows. */
+/* Closes the gap at `index` by shifting all later entries. */
 static void rows_move_up(const struct region *region, const struct dict *dict, uint32_t index)
 {
     uint32_t last = dict->rows.count - 1;

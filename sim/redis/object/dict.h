@@ -1,14 +1,14 @@
 /*
  * A hash table from strings to numbers, used by hashes, sets and sorted sets.
  *
- * The rows are stored contiguously. When a row is removed, the last row takes its place or, in an
- * ordered table (which models a listpack), all later rows shift down. An incremental scan from the
- * last row to the first therefore misses no row that stays, because rows only move toward the part
- * that has not been visited yet.
+ * The entries are stored contiguously. When an entry is removed, the last entry takes its place or,
+ * in an ordered table (which models a listpack), all later entries shift down. An incremental scan
+ * from the last entry to the first therefore misses no entry that stays, because entries only move
+ * toward the part that has not been visited yet.
  *
- * Lookups work as in dict.c of Redis 7.0, by chaining in a table with as many slots as rows. A full
- * table is rehashed incrementally into one of twice the size, and each change moves one chain. Both
- * tables use memory until the old one is empty, which dict_slots accounts for.
+ * Lookups work as in dict.c of Redis 7.0, by chaining in a table with as many slots as entries. A
+ * full table is rehashed incrementally into one of twice the size, and each change moves one chain.
+ * Both tables use memory until the old one is empty, which dict_slots accounts for.
  */
 #ifndef SIM_REDIS_OBJECT_DICT_H
 #define SIM_REDIS_OBJECT_DICT_H
@@ -20,22 +20,23 @@ struct dict_row {
     ref at; /* The key's bytes, followed by a NUL. */
     uint32_t bytes;
     uint32_t hash;
-    uint32_t next;  /* The index plus 1 of the next row in the chain. */
+    uint32_t next;  /* The index plus 1 of the next entry in the chain. */
     uint64_t value; /* Defined by the dict's owner. */
 };
 
 struct dict_table {
-    ref chains;     /* u32: the index plus 1 of each chain's first row, or 0. */
+    ref chains;     /* u32: the index plus 1 of each chain's first entry, or 0. */
     uint32_t slots; /* A power of two, or 0. */
     uint32_t rows;
 };
 
 struct dict {
-    struct vector rows; /* struct dict_row */
+    struct vector rows; /* struct dict_entry */
     struct dict_table table;
     struct dict_table old; /* The table that is being rehashed into `table`. */
     uint32_t moved;        /* The number of its chains that have been moved. */
-    /* 1 if the rows keep their insertion order, which is only meant for a few hundred rows. */
+    /* 1 if the entries keep their insertion order, which is only meant for a few hundred
+     * entries. */
     uint32_t ordered;
 };
 
@@ -45,14 +46,14 @@ struct dict_row *dict_find(const struct region *region, const struct dict *dict,
 /* Finds or inserts a key, and sets *created accordingly. Returns NULL if the region is full. */
 struct dict_row *dict_put(struct region *region, struct dict *dict, struct string word,
                           bool *created);
-/* The owner must first free anything that the row's value refers to. */
+/* The owner must first free anything that the entry's value refers to. */
 void dict_remove(struct region *region, struct dict *dict, const struct dict_row *row);
 void dict_clear(struct region *region, struct dict *dict);
 
 /* Rehashes one more chain. Redis also does this whenever it looks up a key in order to change
  * it. */
 void dict_step(struct region *region, struct dict *dict);
-/* Rehashes all rows into a single table, as happens when a value changes its encoding. */
+/* Rehashes all entries into a single table, as happens when a value changes its encoding. */
 bool dict_rehash_all(struct region *region, struct dict *dict);
 
 static inline struct dict_row *dict_at(const struct region *region, const struct dict *dict,

@@ -104,11 +104,11 @@ struct object_kind {
     uint64_t (*usage)(const struct region *region, const struct object *object, uint32_t samples);
     const char *(*encoding)(const struct object *object);
     void (*release)(struct region *region, struct object *object); /* Frees the elements. */
-    /* Fills `piece` with as many arguments for the `refill` edit as fit, starting at element
+    /* Fills `batch` with as many arguments for the `insert_op` edit as fit, starting at element
      * `next`, and advances `next`. Returns false if there are no more elements. */
     bool (*piece)(const struct region *region, const struct object *object,
                   struct object_piece *piece);
-    enum edit_op refill; /* The edit that inserts a piece, such as EDIT_HSET for pairs. */
+    enum edit_op refill; /* The edit that inserts a batch, such as EDIT_HSET for pairs. */
 };
 void object_set_text(struct region *region, struct object *string, struct string text);
 extern const struct object_kind *const object_kinds[OBJECT_TYPES];
@@ -120,8 +120,7 @@ extern const struct object_kind string_kind, list_kind, set_kind, zset_kind, has
 #define LISTPACK_EMPTY 7u /* The header and the end marker. */
 uint32_t listpack_bytes(struct string element);
 /* Returns the size of the command headers for `count` elements in a rewritten AOF, which has
- * AOF_REWRITE_ITEMS_PER_CMD elements per command. `words` is the number of arguments per
- * element. */
+ * AOF_REWRITE_ITEMS_PER_CMD elements per command. */
 uint64_t rewrite_heads_bytes(uint32_t name_bytes, uint32_t key_bytes, uint32_t count,
                              uint32_t words);
 uint64_t rdb_word_bytes(struct string word); /* The size of a standalone string in a snapshot. */

@@ -16,8 +16,8 @@
 
 /* --- Running totals --------------------------------------------------------------------------- */
 
-/* Adds a field to the totals or removes it. `packed` counts listpack bytes or, for a hash table,
- * snapshot bytes. `loose` counts memory, and only for a hash table. */
+/* Adds a field to the totals or removes it. `packed_bytes` counts listpack bytes or, for a hash
+ * table, snapshot bytes. `heap_bytes` counts memory, and only for a hash table. */
 static void update_hash_totals(const struct region *region, struct object *hash,
                                const struct dict_row *row, bool is_added)
 {

@@ -2,7 +2,7 @@
  * Implements Redis lists as a quicklist: a chain of listpacks of at most 8 KB each
  * (list-max-listpack-size -2).
  *
- * Each piece of the sequence is one listpack, and its weight is the listpack's size in bytes.
+ * Each chunk of the sequence is one listpack, and its weight is the listpack's size in bytes.
  * Memory and file sizes were measured on redis-server 7.0.15 for lists of 1 to 5,000 elements, and
  * match to the byte.
  */
@@ -21,8 +21,8 @@
 
 /* --- Size accounting -------------------------------------------------------------------------- */
 
-/* Adds a node's sizes to the list's totals, or subtracts them: `loose` is memory and `packed` is
- * RDB bytes. A node must be subtracted before it changes. */
+/* Adds a node's sizes to the list's totals, or subtracts them: `heap_bytes` is memory and
+ * `packed_bytes` is RDB bytes. A node must be subtracted before it changes. */
 static void list_account_node(struct object *list, uint32_t weight, bool add)
 {
     uint64_t memory = NODE_BYTES + jemalloc_bytes(weight);
@@ -67,7 +67,7 @@ static uint32_t node_weight(const struct region *region, const struct object *li
     return sequence_piece(region, &list->order, piece)->weight;
 }
 
-/* Moves the elements from `place` onward into a new node. */
+/* Moves the elements from `position` onward into a new node. */
 static bool list_split_node(struct region *region, struct object *list, struct sequence_place place)
 {
     uint32_t weight = 0;
@@ -109,7 +109,7 @@ static void nodes_merge_around(struct region *region, struct object *list, uint3
     nodes_merge(region, list, piece);
 }
 
-/* Stores an element at `place`. With `in_new`, it goes into a new node before that node. */
+/* Stores an element at `position`. With `in_new_node`, it goes into a new node before that node. */
 static void element_put(struct region *region, struct object *list, struct sequence_place place,
                         bool in_new, struct string word)
 {
@@ -204,7 +204,7 @@ static void list_pop_elements(struct region *region, struct object *list, int64_
                        sequence_find(region, &list->order, left ? 0 : list->order.count - 1));
 }
 
-/* Removes up to `max_count` elements equal to `word`, starting at the head. */
+/* Removes up to `max_count` elements equal to `value`, starting at the head. */
 static void remove_from_left(struct region *region, struct object *list, uint32_t max_count,
                              struct string word)
 {
@@ -218,7 +218,7 @@ static void remove_from_left(struct region *region, struct object *list, uint32_
             place.item++;
             continue;
         }
-        element_remove(region, list, place); /* `place` now refers to the next element. */
+        element_remove(region, list, place); /* `position` now refers to the next element. */
         max_count--;
     }
 }

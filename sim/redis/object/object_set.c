@@ -70,8 +70,8 @@ static void integer_add(struct region *region, struct object *set, int64_t numbe
 
 /* --- Hash table encoding ---------------------------------------------------------------------- */
 
-/* Adds a member's sizes to the totals, or subtracts them: `packed` is RDB bytes and `loose` is
- * memory. */
+/* Adds a member's sizes to the totals, or subtracts them: `packed_bytes` is RDB bytes and
+ * `heap_bytes` is memory. */
 static void set_account_member(struct object *set, struct string word, bool add)
 {
     uint64_t packed = rdb_word_bytes(word), loose = DICT_ENTRY_BYTES + sds_bytes(word.bytes);

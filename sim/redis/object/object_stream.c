@@ -14,7 +14,7 @@
 #define CONSUMER_USAGE_BYTES 24u
 #define PENDING_USAGE_BYTES  24u
 
-/* --- Size accounting: `packed` is RDB bytes, `loose` is memory, `bulks` is AOF bytes ---------- */
+/* --- Size accounting: packed_bytes is RDB, heap_bytes is memory, resp_bytes is AOF ------------ */
 
 void xsizes_account(struct object *object, struct xsizes sizes, bool add)
 {
@@ -249,7 +249,7 @@ static const char *xstream_encoding(const struct object *object)
     return "stream";
 }
 
-/* Streams have no `piece` function, because xstream_commands produces their contents. */
+/* Streams have no `next_batch` function, because xstream_commands produces their contents. */
 const struct object_kind xstream_kind = {.name = "stream",
                                          .edit = xstream_edit,
                                          .sizes = xstream_sizes,

@@ -3,8 +3,8 @@
  * other strings stay in the journal as they were set.
  *
  * The spare capacity that sds.c of Redis 7.0 reserves for a growing string counts as its memory,
- * and `packed` holds that capacity. `bulks` is the size in an RDB snapshot, which encodes a numeric
- * string as an integer.
+ * and `packed_bytes` holds that capacity. `resp_bytes` is the size in an RDB snapshot, which
+ * encodes a numeric string as an integer.
  */
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/bitfield.h"
@@ -31,7 +31,7 @@ static uint64_t sds_capacity_for(uint64_t wanted)
 }
 
 /* Grows the capacity as sdsMakeRoomFor does: to twice the needed size, or by at most one
- * megabyte more. `packed` is the capacity, and `large` records that the string has grown. */
+ * megabyte more. `packed_bytes` is the capacity, and `large` records that the string has grown. */
 static void sds_grow_capacity(struct object *object, uint64_t wanted)
 {
     if (wanted <= object->packed)
@@ -55,7 +55,7 @@ static uint64_t memory_of(const struct object *object)
                              : jemalloc_bytes(header_bytes(object->packed) + object->packed + 1));
 }
 
-/* Writes `word` at `offset`. Any gap before the offset is filled with zeros. */
+/* Writes `data` at `offset`. Any gap before the offset is filled with zeros. */
 static void text_write(struct region *region, struct object *object, uint32_t offset,
                        struct string word)
 {

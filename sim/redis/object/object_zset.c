@@ -33,8 +33,8 @@ bool member_before(const struct region *region, const struct member *member, con
     return order < 0 || (order == 0 && cut->behind);
 }
 
-/* Returns the position after the last member that precedes the cut. It does a binary search over
- * the pieces and then within one piece. */
+/* Returns the position after the last member that precedes the bound. It does a binary search
+ * over the chunks and then within one chunk. */
 static struct sequence_place zset_find_position(const struct region *region,
                                                 const struct object *zset, const struct cut *cut)
 {
@@ -99,8 +99,8 @@ static uint64_t node_bytes(uint32_t hash)
                               (levels < SKIPLIST_MAX_LEVELS ? levels : SKIPLIST_MAX_LEVELS));
 }
 
-/* Adds a member's sizes to the totals, or subtracts them. `packed` is the size of the listpack's
- * elements, or RDB bytes for a skip list. `loose` is memory. */
+/* Adds a member's sizes to the totals, or subtracts them. `packed_bytes` is the size of the
+ * listpack's elements, or RDB bytes for a skip list. `heap_bytes` is memory. */
 static void zset_account_member(const struct region *region, struct object *zset,
                                 const struct dict_row *row, bool add)
 {

@@ -82,7 +82,7 @@ static bool decimal_integer_part(const struct decimal *decimal, uint64_t *whole)
 /* --- Rounding to the nearest double ----------------------------------------------------------- */
 
 /* Rounds mantissa * 2^exponent to a double, with ties to even. The mantissa's highest bit is
- * 2^62, and `more` means that nonzero lower bits were dropped. Returns false if the result
+ * 2^62, and `sticky` means that nonzero lower bits were dropped. Returns false if the result
  * overflows or rounds to 0. */
 static bool round_binary(uint64_t mantissa, int exponent, bool more, uint64_t *bits)
 {
@@ -138,7 +138,7 @@ static unsigned digit_of(char letter)
     return letter >= 'a' && letter <= 'f' ? (unsigned)(letter - 'a') + 10 : 255;
 }
 
-/* Reads a run of digits and advances *at past it. Returns false if there are no digits. */
+/* Reads a run of digits and advances *cursor past it. Returns false if there are no digits. */
 static bool digits_read(const char **at, const char *end, unsigned base, uint32_t room,
                         struct digits *digits)
 {
@@ -249,7 +249,7 @@ static bool has_name(const char *at, const char *end, const char *name)
     return (uint64_t)(end - at) >= bytes && string_is((struct string){at, bytes}, name);
 }
 
-/* Parses like strtod. Returns the end of the number, or `at` if there is no number. *fits is
+/* Parses like strtod. Returns the end of the number, or `start` if there is no number. *fits is
  * false if the number overflows or underflows to 0. */
 static const char *parse_double_prefix(const char *at, const char *end, uint64_t *bits, bool *fits)
 {

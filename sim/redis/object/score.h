@@ -20,7 +20,7 @@ static inline int64_t score_rank(uint64_t score)
     return score < SCORE_MINUS_0 ? (int64_t)score : -(int64_t)(score - SCORE_MINUS_0);
 }
 
-/* Parses a score (string2d). The whole word must be a number that a double can represent. */
+/* Parses a score (string2d). The whole input must be a number that a double can represent. */
 bool score_read(struct string word, uint64_t *score);
 /* Parses a range bound, starting at byte `from`. An empty bound is 0, and a number that is too
  * large is infinite. */

@@ -1,4 +1,4 @@
-/* Implements a sequence of fixed-size items that is stored in pieces. See sequence.h. */
+/* Implements a sequence of fixed-size items that is stored in chunks. See sequence.h. */
 #include "sim/redis/object/sequence.h"
 
 #define FIRST_ITEMS 4u
@@ -58,9 +58,9 @@ bool sequence_previous(const struct region *region, const struct sequence *seque
     return true;
 }
 
-/* --- Pieces ----------------------------------------------------------------------------------- */
+/* --- Chunks ----------------------------------------------------------------------------------- */
 
-/* Inserts an empty piece before the piece `before`. Returns NULL if the region is full. */
+/* Inserts an empty chunk before the chunk `before`. Returns NULL if the region is full. */
 static struct sequence_piece *piece_new(struct region *region, struct sequence *sequence,
                                         uint32_t before, uint32_t limit)
 {
@@ -177,7 +177,7 @@ void *sequence_insert(struct region *region, struct sequence *sequence,
         return sequence_insert_piece(region, sequence, 0);
     struct sequence_piece *piece = sequence_piece(region, sequence, place->piece);
     if (piece->count >= max_items) {
-        /* At either end, start a new piece, so that inserting in order leaves the pieces full. */
+        /* At either end, start a new chunk, so that inserting in order leaves the chunks full. */
         bool last = place->piece + 1 == sequence->pieces.count && place->item == piece->count;
         if (last || (place->piece == 0 && place->item == 0)) {
             *place = (struct sequence_place){last ? place->piece + 1 : 0, 0};

@@ -1,8 +1,8 @@
 /*
  * Indexes sorted by ID or by name, which stand in for the radix trees of a Redis stream.
  *
- * An item of a `struct by_id` begins with its ID. An item of an index by name is a ref to a struct
- * that begins with a `struct named`.
+ * An item of a `struct id_index` begins with its ID. An item of an index by name is a ref to a
+ * struct that begins with a `struct name_key`.
  */
 #ifndef SIM_REDIS_OBJECT_SORTED_H
 #define SIM_REDIS_OBJECT_SORTED_H
@@ -57,7 +57,7 @@ static inline struct string named_word(const struct region *region, const struct
     return (struct string){arena_at(region, named->at), named->bytes};
 }
 void *by_name_find(const struct region *region, const struct sequence *index, struct string name);
-/* Returns the item after `named`, or the first item if `named` is NULL. Returns NULL at the end. */
+/* Returns the item after `key`, or the first item if `key` is NULL. Returns NULL at the end. */
 void *by_name_next(const struct region *region, const struct sequence *index,
                    const struct named *named);
 /* Adds a zeroed struct whose name is not in the index yet. The struct never moves. Returns NULL

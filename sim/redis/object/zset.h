@@ -8,15 +8,15 @@
 #include "sim/redis/object/object.h"
 #include "sim/redis/object/score.h"
 
-/* An item of the object's `order`. It shares its string with the member's row in the dict. */
+/* An item of the object's `sequence`. It shares its string with the member's entry in the dict. */
 struct member {
     uint64_t score;
     ref at;
     uint32_t bytes;
 };
 
-/* A boundary between members. Smaller members precede it, and so do equal ones if `behind` is
- * set. */
+/* A boundary between members. Smaller members precede it, and so do equal ones if `after_equal`
+ * is set. */
 struct cut {
     bool by_score, by_word; /* The keys to compare. With neither, all members count as equal. */
     bool behind;            /* The boundary comes after the equal members instead of before them. */
@@ -34,13 +34,14 @@ static inline struct string member_word(const struct region *region, const struc
     return (struct string){arena_at(region, member->at), member->bytes};
 }
 
-/* Returns false if `word` is not a member. */
+/* Returns false if `element` is not a member. */
 bool zset_score(const struct region *region, const struct object *zset, struct string word,
                 uint64_t *score);
 bool member_before(const struct region *region, const struct member *member, const struct cut *cut);
-/* Returns the number of members before a cut. */
+/* Returns the number of members before a bound. */
 uint32_t zset_before(const struct region *region, const struct object *zset, const struct cut *cut);
-/* Moves to the next member, or to the previous one if `back`. Returns false if there is none. */
+/* Moves to the next member, or to the previous one if `reverse` is set. Returns false if there
+ * is none. */
 bool zset_step(const struct region *region, const struct object *zset, struct sequence_place *place,
                bool back);
 

@@ -20,7 +20,7 @@ struct missing_search {
     const struct world *world;
     struct loss_scan *scan;
     uint32_t member;
-    uint32_t id; /* This is 0 if the Redis server was removed. */
+    uint32_t id; /* 0 if the Redis server was removed. */
     enum ledger_cause file_cause;
     bool others_hold_more; /* Another node may hold a write beyond the common prefix. */
     uint64_t received;     /* A replica has received the history up to here, but not applied it. */
@@ -178,7 +178,8 @@ static void find_missing_writes_by_key(struct missing_search *search, const stru
                                   key_tip(world, search->id, key), row->counted, &visitor);
 }
 
-/* The files hold the history up to `own`, so only the keys that changed later can miss a write. */
+/* The files hold the history up to `restorable_end`, so only the keys that changed later can
+ * miss a write. */
 static void find_missing_writes_of_changed_keys(struct missing_search *search,
                                                 const struct pieces *files, uint64_t own)
 {

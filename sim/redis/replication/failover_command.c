@@ -13,7 +13,8 @@ static struct takeover *takeover_of(const struct world *world, uint32_t id)
     return &store_at(world, id)->tools.takeover;
 }
 
-/* Logs "FAILOVER to 10.0.0.2:6379" or "FAILOVER to any replica", followed by `words` and `why`. */
+/* Logs "FAILOVER to 10.0.0.2:6379" or "FAILOVER to any replica", followed by `message` and
+ * `reason`. */
 static void log_takeover_progress(struct world *world, uint32_t id, const char *words,
                                   const char *why)
 {

@@ -23,7 +23,7 @@ enum subscription_state {
 struct subscription {
     union {
         struct connector on;
-        struct exchange_link link; /* For RabbitMQ. Its first member is `on`. */
+        struct exchange_link link; /* For RabbitMQ. Its first member overlaps `connector`. */
     };
     struct discovery route;
     event_id event;    /* Reconnect delay or connect timeout. */
@@ -52,7 +52,8 @@ bool bus_subscribes(const struct world *world, uint32_t id);
 /* Returns whether chat messages go through a bus instead of directly to the server's own users. */
 bool bus_is_used(const struct world *world, uint32_t id);
 bool bus_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
-void bus_publish_job(struct world *world, uint32_t id, uint32_t job); /* work_back follows. */
+/* Calls work_back when it is done. */
+void bus_publish_job(struct world *world, uint32_t id, uint32_t job);
 bool bus_read_sent(struct world *world, uint32_t id, struct value *value);
 void bus_changed(struct world *world, uint32_t id, unsigned parameter);
 /* Opens a connection with the server's keepalive options. Returns 0 if there is no such process. */
@@ -82,7 +83,7 @@ void bus_topic_due(struct world *world, uint32_t id);  /* Handles the periodic t
 void bus_topic_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 /* Publishes the first waiting message. Returns true if it made progress. */
 bool bus_topic_settle(struct world *world, uint32_t id);
-/* The job's call has ended. */
+/* Removes a job from the publishing queue after its call has ended. */
 void bus_topic_leave(struct world *world, uint32_t id, uint32_t job);
 void bus_topic_end(struct world *world, uint32_t id); /* The process has exited. */
 

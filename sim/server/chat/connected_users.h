@@ -13,7 +13,7 @@ struct job;
 struct connected_users {
     uint32_t client; /* ws_client_key, or 0 if the row is free. */
     uint32_t limit;
-    ref words; /* u32[limit] */
+    ref words; /* uint32_t[capacity] */
 };
 
 /* --- rooms.c ---------------------------------------------------------------------------------- */
@@ -37,7 +37,8 @@ bool sessions_wanted(const struct job *job); /* Only call this if the server kee
 /* Looks up the session in this server's memory and returns 200 or 401. Returns 0 if Redis must
  * be queried. */
 uint32_t sessions_lookup(struct world *world, uint32_t id, struct job *job);
-void sessions_query_redis(struct world *world, uint32_t id, uint32_t job); /* work_back follows. */
+/* Calls work_back when it is done. */
+void sessions_query_redis(struct world *world, uint32_t id, uint32_t job);
 /* Converts the Redis reply into the status 200 or 401. */
 uint32_t sessions_status(struct world *world, uint32_t id, const struct job *job,
                          const struct message *response);

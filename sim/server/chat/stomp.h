@@ -15,7 +15,7 @@
 
 struct stomp_pool {
     struct job_queue waiting;
-    uint32_t started; /* The maximum number of threads that were ever busy. */
+    uint32_t started; /* The maximum number of threads that were busy at the same time. */
     uint64_t busy;
     struct busy_time time;
 };

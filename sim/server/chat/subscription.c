@@ -217,7 +217,7 @@ static void subscription_handle_reply(struct world *world, uint32_t id)
 }
 
 /* Handles a socket event for RabbitMQ. Messages after the handshake are read later, by
- * subscription_settle. */
+ * subscription_read_next. */
 static void subscription_exchange(struct world *world, uint32_t id, enum socket_event what)
 {
     struct subscription *s = subscription_of(world, id);

@@ -74,7 +74,7 @@ static inline struct call_target *server_target(const struct world *world, uint3
     return call_target_at(world, id, server_target_index(pool));
 }
 
-/* What a job's own call is for. */
+/* The purpose of a call that the job makes itself, outside a route. */
 enum job_stage { STAGE_NONE, STAGE_DIRECT, STAGE_SESSION, STAGE_BUS, STAGE_HEALTH };
 
 struct job;
@@ -93,20 +93,20 @@ void calls_changed(struct world *world, uint32_t id, unsigned parameter);
 
 /* --- calls.c: runs and calls --- */
 
-/* Runs the job's route or shorthand; work_back follows each time that it can continue. */
+/* Runs the job's route or shorthand, and calls work_back each time that it can continue. */
 void job_run_start(struct world *world, uint32_t id, uint32_t job);
 /* Starts the next stage of the shorthand.  Returns false if a run has to continue instead. */
 bool job_direct_continue(struct world *world, uint32_t id, uint32_t job);
 /* Returns the status of the response, or 0 if the run has to wait. */
 uint32_t job_run_continue(struct world *world, uint32_t id, uint32_t job);
-/* Fills in the rest of the request and starts the call; work_back follows. */
+/* Fills in the rest of the request and starts the call. Calls work_back when the call ends. */
 void job_call_start(struct world *world, uint32_t id, uint32_t job, enum job_stage stage,
                     struct call_request *request);
 /* Reports a timeout that expired while the process was stopped. */
 void job_call_expire(struct world *world, uint32_t id, uint32_t job);
 void server_call_result(struct world *world, uint32_t id, const struct call_result *result);
 bool calls_settle(struct world *world, uint32_t id); /* Returns true if a call made progress. */
-/* Starts the calls of calls_at_start=, after which lifetime_asked follows. Returns false if
+/* Starts the calls of calls_at_start=, and calls lifetime_asked when they end. Returns false if
  * there are none. */
 bool calls_at_start(struct world *world, uint32_t id);
 

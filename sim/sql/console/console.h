@@ -7,7 +7,7 @@
 
 #include "sim/engine/world.h"
 
-/* Implements kind->tell. Database errors are printed to `answer`; `error` is only for SQL that
+/* Implements kind->tell. Database errors are printed to `output`; `error` is only for SQL that
  * the lab does not simulate. */
 bool sql_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
               struct error *error);

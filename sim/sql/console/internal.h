@@ -55,19 +55,20 @@ struct console {
 
 /* console.c */
 void console_signal(struct console *tell, uint32_t session, bool terminates);
-/* For input that the lab accepts but the real server refuses: names the error and what works. */
+/* Prints a note about input that the lab accepts but the real server refuses, with the error and
+ * an alternative that works. */
 void console_note(struct console *tell, const char *error, const char *advice, const char *name);
 /* Reports a successful change. `tag` is the command tag that psql prints. */
 bool console_done(struct console *tell, const char *tag);
 
 /* --- lexer.c. Failures return false. Only a statement's first error is reported. -------------- */
-bool console_equals_nocase(const char *a, size_t bytes, const char *b); /* Ignores case. */
+bool console_equals_nocase(const char *a, size_t bytes, const char *b);
 size_t console_width(const char *words, size_t bytes); /* Counts UTF-8 characters. */
 /* Copies the text without its quotes. */
 void token_text(const struct token *token, char *to, size_t capacity);
 void console_next(struct console *tell);
 bool console_is(const struct console *tell, const char *word);
-bool console_is_listed(const char *name, const char *words); /* `words` is separated by spaces. */
+bool console_is_listed(const char *name, const char *words); /* `list` is separated by spaces. */
 bool console_is_one_of(const struct console *tell, const char *words);
 /* Consumes all of the words, or none. */
 bool console_accept(struct console *tell, const char *words);
@@ -191,7 +192,7 @@ enum { LESS = 1, EQUAL = 2, GREATER = 4 };
 struct node {
     uint8_t type;        /* enum node_type */
     uint8_t left, right; /* Child nodes, counted from 1. For a call, these are the arguments. */
-    uint8_t act;         /* The index of the call's result in `acted`, counted from 1. */
+    uint8_t act;         /* The index of the call's result in `side_effect_results`, counted from 1. */
     uint32_t number;     /* For a column, its field. */
     struct token token;
     const struct function *function;

@@ -86,7 +86,7 @@ static void fixed_show(const struct console *tell, size_t i, struct datum *datum
     datum_put_text(datum, fixed[i].value != NULL ? fixed[i].value : read_only);
 }
 
-/* Returns the setting's index in `fixed`, or FIXED if it is not there. */
+/* Returns the setting's index in `fixed_settings`, or FIXED_SETTING_COUNT if it is not there. */
 static size_t fixed_find(const struct console *tell, const char *name)
 {
     size_t i = 0;

@@ -1,4 +1,4 @@
-/* The browser's Back button loses nothing that was entered. */
+/* Tests that the browser's Back button loses no input. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
 #include "lab/app/building/building.h"

@@ -1,4 +1,7 @@
-/* Every name that `outage list` prints opens its own item, and any other word is searched for. */
+/*
+ * Tests that every name that `outage list` prints opens its own item, and that any other word
+ * starts a search.
+ */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/open/home_experiments.h"

@@ -100,7 +100,8 @@ static bool read_released_question(FILE *file, struct released_question *release
     return true;
 }
 
-/* Such a question retires with the wording of 0.8.0, which its older guesses had by then too. */
+/* A question that was in 0.8.0 is retired with that version's wording, which by then also
+ * applied to its older guesses. */
 static bool is_question_of_0_8_0(const char *lesson, const char *name)
 {
     FILE *file = fopen(QUESTIONS_0_8_0, "r");
@@ -135,7 +136,8 @@ static void every_released_question_keeps_its_meaning_or_its_wording(void **stat
     close_lab(lab);
 }
 
-/* A guest's link leads to the same question, or else says that it asks another one. */
+/* A guest's link must open the same question, or show a notice that the question has been
+ * replaced. */
 static void assert_link_opens(struct lab *lab, const struct lesson *today,
                               const struct released_question *released)
 {

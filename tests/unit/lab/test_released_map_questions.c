@@ -1,5 +1,7 @@
-/* Compatibility: no shipped lesson asks a `map` question any more, but a user's lesson may. These
- * cases play the one in lesson 12 of 0.7.0. */
+/*
+ * Tests that `map` questions still work. No shipped lesson asks one any more, but a user's lesson
+ * may, so these tests play the one in lesson 12 of 0.7.0.
+ */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 

@@ -1,5 +1,8 @@
-/* Compatibility: no shipped lesson names the views `connections`, `stairs`, `protocols` and
- * `lanes`, or asks a `map` question, but a user's lesson may. These cases play those of 0.7.0. */
+/*
+ * Tests that the views `connections`, `stairs`, `protocols` and `lanes` and `map` questions still
+ * work. No shipped lesson uses them any more, but a user's lesson may, so these tests play the
+ * lessons of 0.7.0.
+ */
 #include "tests/unit/fixtures/network_pictures.h"
 
 static void a_host_without_power_sends_nothing(void **state)
@@ -43,7 +46,8 @@ static void a_new_connection_doubles_the_latency(void **state)
     assert_draws(lab, "? ms per request");
     watch_until(lab, 1650);
     assert_int_equal(large_number(lab), 200);
-    assert_int_equal(times_drawn(lab, " 200 ms"), 3 + 1); /* The reused one connected once too. */
+    /* The reused connection also needed one handshake. */
+    assert_int_equal(times_drawn(lab, " 200 ms"), 3 + 1);
     assert_int_equal(times_drawn(lab, " 100 ms"), 4);
     skip_to_result(lab);
     assert_int_equal(times_drawn(lab, "GET 100"), 2);

@@ -8,8 +8,8 @@
 #include "sim/engine/minmax.h"
 
 #define MAX_COLUMN_NS (1500 * MS_NS) /* Wider columns would hide a short outage. */
-#define SLOWER_FACTOR 2 /* From this multiple of its usual value, a latency is amber. */
-#define CALM_HEADROOM 2 /* The scale leaves room above a usual latency. */
+#define SLOWER_FACTOR 2 /* Above this multiple of its baseline, a latency is amber. */
+#define CALM_HEADROOM 2 /* The scale leaves room above a normal latency. */
 #define AXIS_MARGIN   2 /* These columns stay visible to the left of the playhead. */
 
 /* --- The axis --------------------------------------------------------------------------------- */
@@ -136,8 +136,8 @@ static int64_t get_raw_value(const struct live_chart *chart, const struct live_s
                                           : sample->values[chart->plot];
 }
 
-/* Rates cover the last second, so early in an outage they would still describe the time before it.
- * A dead store likewise still reports what it had at risk. */
+/* Rates cover the last second, so early in an outage they would still describe the time before
+ * it. Likewise, a Redis server that is down still reports the writes that it had at risk. */
 static int64_t get_chart_value(const struct live_chart *chart, const struct live_sample *sample)
 {
     bool is_status = chart->plot == EXPERIMENT_NONE;
@@ -313,7 +313,7 @@ static bool is_worse_point(const struct status_series *series, int column, int64
     return series->series.low_is_worse ? value < other : value > other;
 }
 
-/* It goes backwards, because a loss colors the writes at risk that had piled up before it. */
+/* Iterates backwards, because a loss colors the writes at risk that had piled up before it. */
 static void take_level_series(struct status_series *to, const struct live_chart *chart,
                               const struct live_row *row, const struct live_axis *axis)
 {

@@ -7,7 +7,7 @@
 
 struct live_chart {
     enum { LIVE_CHART_SPIKES, LIVE_CHART_LATENCY, LIVE_CHART_LEVEL } shape;
-    int plot;                /* The line that names its metric, or EXPERIMENT_NONE. */
+    int plot;                /* The plot line that names its metric, or EXPERIMENT_NONE. */
     enum status_field field; /* Without such a line, it draws this field of the status. */
     enum metric_sense sense;
     unsigned metric_flags;
@@ -28,10 +28,11 @@ bool live_chart_choose(struct live_chart *chart, const struct explore *explore,
 /* Appends the chart's present figure with its styles, in the longest form that fits. */
 void live_chart_append_figure(struct text *to, const struct live_chart *chart,
                               const struct live_row *row, int columns, enum language language);
-/* Gives each column its worst sample. `series.max` suits this row alone. */
+/* Fills each column with its worst sample. `series.max` is based on this row alone. */
 void live_chart_take_series(struct status_series *to, const struct live_chart *chart,
                             const struct live_row *row, const struct live_axis *axis);
-/* Returns the most writes that any row has had at risk, or 0 if the strip does not count them. */
+/* Returns the maximum number of writes that any row has had at risk, or 0 if the strip does not
+ * count them. */
 int64_t live_chart_find_max_at_risk(const struct explore *explore);
 
 struct live_axis live_axis_make(const struct player *player, int columns);

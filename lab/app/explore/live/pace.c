@@ -1,9 +1,11 @@
-/* Chooses how fast the clock runs. It uses only the past and `settle`, so no run has to go ahead.
+/*
+ * Chooses the playback speed. It uses only the past and `settle`, so no run has to be simulated in
+ * advance.
  */
 #include "lab/app/explore/live/player.h"
 #include "sim/engine/minmax.h"
 
-/* These are wall time. */
+/* These durations are wall-clock time. */
 #define STEP_NS          (95 * MS_NS)
 #define SLOW_STEP_NS     (250 * MS_NS) /* A step that takes longer is halved. */
 #define PHASE_NS         SECOND_NS     /* Each phase is shown for at least this long. */

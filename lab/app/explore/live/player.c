@@ -1,4 +1,4 @@
-/* Keeps the rows on the clock, and takes the frames. See player.h. */
+/* Keeps the rows in step with the clock, and produces the frames. See player.h. */
 #include "lab/app/explore/live/player.h"
 
 #include <assert.h>
@@ -9,8 +9,8 @@
 #include "sim/engine/minmax.h"
 
 #define SLICE_TICKS 20 /* A tick takes time even without events. */
-/* After this much wall time, a jump stops waiting for the other rows, and then shows its progress.
- */
+/* After these wall-clock times, a jump stops waiting for the other rows, and then shows its
+ * progress. */
 #define ROWS_WAIT_NS     (100 * MS_NS)
 #define PROGRESS_WAIT_NS (400 * MS_NS)
 /* A phone's browser kills a tab that uses much more, without giving the page an error. */

@@ -13,8 +13,8 @@
 #define PLAYER_ROWS               (2 * EXPERIMENT_VALUES) /* A tour may quote the rows of a second setting. */
 #define PLAYER_PAUSE_WHEN_SETTLED (TIME_NEVER - 1)
 
-/* What the selected row allows in the frame. A repair at EXPERIMENT_REPAIR is the latest fault's.
- */
+/* The actions and repairs that the selected row allows in this frame. The repair at index
+ * EXPERIMENT_REPAIR undoes the latest fault. */
 struct player_offers {
     uint32_t actions, repairs;
     struct plan_operation action_operations[EXPERIMENT_ACTIONS];
@@ -22,7 +22,7 @@ struct player_offers {
 };
 
 struct player_pace {
-    /* These are wall time: in all, since the latest fault, in this phase and in this step. */
+    /* Wall-clock time: in total, since the latest fault, in this phase and in this step. */
     uint64_t played_ns, outcome_ns, phase_ns, step_ns;
     uint64_t owed_ns;     /* Simulated time that was too short for a step. */
     uint64_t max_step_ns; /* It limits the steps of a heavy system, and is 0 for a light one. */
@@ -30,7 +30,7 @@ struct player_pace {
     double sweep_speed, speed; /* Multiples of real time. */
 };
 
-/* Zeroed, it is closed. */
+/* A zeroed player is closed. */
 struct player {
     const struct experiment *experiment;
     struct live_row *rows[PLAYER_ROWS]; /* The first is the selected one. */
@@ -81,7 +81,7 @@ bool player_has_ended(const struct player *player);
 
 /* --- The pace (pace.c) ------------------------------------------------------------------------ */
 
-/* Lets wall time pass, and returns true if the picture's dots have moved. */
+/* Accounts for elapsed wall-clock time, and returns true if the picture's dots have moved. */
 bool player_advance_clock(struct player *player, uint64_t elapsed_ns);
 /* Makes the clock reach this time within about a second. */
 void player_sweep_to(struct player *player, uint64_t time_ns);

@@ -27,7 +27,7 @@ struct live_sample {
 struct live_outcome {
     const struct experiment_headline *phase; /* May be NULL. */
     uint32_t phase_number;                   /* It grows whenever another phase begins. */
-    uint64_t harmed_ns; /* When clients last suffered or a repair was under way, or 0. */
+    uint64_t harmed_ns; /* When clients last saw failures or a repair was in progress, or 0. */
     bool is_down, has_recovered;
     bool is_concluded; /* The caption may state the result. */
     bool is_settled;   /* The run has reached the moment that --compare reads. */
@@ -55,14 +55,14 @@ struct live_row {
     uint64_t due_ns;     /* The next frame waits until the row is this far. */
 };
 
-/* `records` is what the pictures need. The row must not move in memory. */
+/* `record_flags` selects the data that the pictures need. The row must not move in memory. */
 struct live_row *live_row_open(const struct experiment *experiment,
                                const struct experiment_plan *plan, unsigned records);
 void live_row_close(struct live_row *row); /* Accepts NULL. */
 /* Frees the session and the snapshot, but keeps what is shown. */
 void live_row_restart(struct live_row *row);
-/* Takes a plan with the same values. Returns false if that changes the past, and the row then has
- * to be restarted. */
+/* Switches to a plan with the same values. Returns false if that changes the past, and the row
+ * then has to be restarted. */
 bool live_row_change_faults(struct live_row *row, const struct experiment_plan *plan);
 
 uint64_t live_row_get_time_ns(const struct live_row *row);
@@ -71,7 +71,7 @@ uint64_t live_row_count_events(const struct live_row *row);
 bool live_row_has_reached(const struct live_row *row, uint64_t time_ns);
 /* Simulates about `max_events` events, at most to the next tick. Returns true if it got there. */
 bool live_row_step(struct live_row *row, uint64_t until_ns, uint64_t max_events);
-/* Makes the row's present the state that the screen reads. */
+/* Publishes the row's current state for the screen to read. */
 void live_row_show(struct live_row *row);
 
 #endif

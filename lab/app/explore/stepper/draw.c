@@ -8,7 +8,7 @@
 #define PHONE_CAPTION_ROWS 4
 #define EDITOR_ROWS        18
 
-/* The parts from top to bottom. */
+/* The sections of the screen, from top to bottom. */
 enum stepper_part {
     STEPPER_CAPTION,
     STEPPER_CAPTION_GAP,
@@ -50,8 +50,8 @@ static void set_preferred_stepper_heights(int rows[STEPPER_PARTS], const struct 
     rows[STEPPER_BUTTON_ROW] = button;
 }
 
-/* Takes rows from the parts in this order until all fit. A phone keeps its buttons at the bottom.
- */
+/* Shrinks the sections in this order until all of them fit. A phone keeps its buttons at the
+ * bottom. */
 static void fit_stepper_heights(int rows[STEPPER_PARTS], const struct explore *explore,
                                 const struct canvas *canvas, int available)
 {
@@ -143,7 +143,8 @@ static void draw_bottom_buttons(const struct model *model, struct canvas *canvas
                   &(struct ui_button){"M", "···", .padded = true, .columns = TAP_COLUMNS});
 }
 
-/* The table stays below the editor where there is room, because it judges each edit. */
+/* The table stays below the editor where there is room, because it shows the verdict on each
+ * edit. */
 static void draw_editor(const struct model *model, struct canvas *canvas, struct rect body)
 {
     static struct frame_context frame; /* It is too large for the stack. */

@@ -10,7 +10,7 @@ struct orders_table {
     int rows[STEPPER_ROWS], count, selected;
     const struct order_row *results[STEPPER_ROWS];
     char labels[STEPPER_ROWS][EXPLORE_LABEL_BYTES];
-    int dots, dots_end;                       /* Equal without room. */
+    int dots, dots_end;                       /* They are equal if there is no room for dots. */
     int share_start, share_end, deadlock_end; /* The last is 0 if no row has a deadlock. */
     int verdict_start;                        /* 0 on a phone, which has no room for the column. */
     uint32_t max_orders;

@@ -134,7 +134,7 @@ static void draw_request_box(const struct model *model, struct canvas *canvas, s
                  inside.rows, total);
 }
 
-/* --- What they share -------------------------------------------------------------------------- */
+/* --- Shared state ----------------------------------------------------------------------------- */
 
 static enum style get_value_style(const struct race_run *run)
 {
@@ -156,7 +156,7 @@ static void draw_shared_items_box(struct canvas *canvas, struct rect area,
     }
 }
 
-/* --- The whole -------------------------------------------------------------------------------- */
+/* --- Layout ----------------------------------------------------------------------------------- */
 
 static void build_request_layout(struct request_layout *layout, const struct model *model,
                                  const struct canvas *canvas, int columns)

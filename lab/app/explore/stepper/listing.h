@@ -1,4 +1,7 @@
-/* The lines of a race as SQL, Redis commands and Java, and what they have returned so far. */
+/*
+ * Lists the lines of a race as SQL, Redis commands and Java, with the results that they have
+ * returned so far.
+ */
 #ifndef LAB_APP_EXPLORE_STEPPER_LISTING_H
 #define LAB_APP_EXPLORE_STEPPER_LISTING_H
 
@@ -46,7 +49,7 @@ void listing_build_for_request(struct request_listing *listing, const struct exp
 void listing_append_result(struct text *to, const struct race_run *run,
                            const struct order_step *step, bool is_short, enum language language);
 
-/* --- What the requests share (shared_items.c) ------------------------------------------------- */
+/* --- Shared state (shared_items.c) ------------------------------------------------------------ */
 
 /* A committed row, a table's size, a Redis key, a lock, or one of the experiment's measures. */
 struct shared_item {

@@ -1,4 +1,4 @@
-/* Searches the wanted rows one after another, in slices. See order_rows.h. */
+/* Searches the requested rows one after another, in time slices. See order_rows.h. */
 #include "lab/app/explore/stepper/order_rows.h"
 
 #include <assert.h>

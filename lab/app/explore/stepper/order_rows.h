@@ -11,11 +11,11 @@
 struct order_row {
     struct race_version version;
     bool is_done;
-    uint64_t last_use;          /* 0 if the row is free. The oldest row makes room for a new one. */
+    uint64_t last_use;          /* 0 if the row is free. The least recently used row is evicted first. */
     struct order_counts counts; /* They grow while the row is searched. */
 };
 
-/* Zeroed, it is empty. */
+/* A zeroed struct is empty. */
 struct order_rows {
     const struct experiment *experiment;
     struct order_row cache[ORDER_CACHED_ROWS];
@@ -28,7 +28,7 @@ struct order_rows {
     struct order_search *search;
 };
 
-/* Makes these the rows to search, the first one first. */
+/* Requests a search for each of these versions, in order. */
 void order_rows_queue_searches(struct order_rows *rows, const struct experiment *experiment,
                                const struct race_version *versions, int count);
 /* Returns NULL if the row has not been requested. */

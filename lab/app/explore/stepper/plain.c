@@ -1,4 +1,7 @@
-/* The stepper as text: the table and the moves for --compare, and the dialogue of --plain. */
+/*
+ * Prints the stepper as text: the table and the moves for --compare, and the interactive mode of
+ * --plain.
+ */
 #include <stdio.h>
 #include <string.h>
 
@@ -210,7 +213,7 @@ void stepper_describe_screen(const struct model *model, struct text *to)
     append_available_commands(to, explore, model->language);
 }
 
-/* --- The dialogue ----------------------------------------------------------------------------- */
+/* --- The interactive mode --------------------------------------------------------------------- */
 
 /* Several moves may be typed at once. They are played up to the first that is impossible. */
 static bool play_typed_moves(struct model *model, const char *order)

@@ -18,7 +18,8 @@ struct item_list {
     enum language language;
 };
 
-/* Returns the text of the value, or a text without room if the item is listed already. */
+/* Returns the buffer for the item's value. If the item is already listed or the list is full,
+ * the buffer discards its input. */
 static struct text add_shared_item(struct item_list *list, const char *name)
 {
     static char nowhere[1];
@@ -83,7 +84,7 @@ static void add_sql_table_item(struct item_list *list, const struct route_step *
             text_printf(&value, tr(list->language, rows.number == 1 ? "%s row" : "%s rows", "%s행"),
                         GROUPED((uint64_t)rows.number));
     } else if (step->key.type != TERM_ABSENT && !step->key.is_list && !step->limit) {
-        /* Beside a Redis key, a row says where it is stored too. */
+        /* Next to a Redis key, a row's name also says that it is stored in the database. */
         const char *store = uses_redis_keys(list->run) ? "DB " : "";
         if (route_command_table_has_one_row(world, step->target) && key == 1)
             text_printf(&TEXT(name), "%s%s", store, strcmp(column, "value") == 0 ? table : column);

@@ -16,14 +16,14 @@
 #define STEPPER_ROWS       (EXPERIMENT_VALUES + 1)
 
 struct stepper {
-    struct race_version version; /* Of `race`. */
+    struct race_version version; /* The version from which `race` was built. */
     struct race race;
     struct error error; /* Why the race could not be built. `run` is closed then. */
     struct race_run run;
-    struct experiment_result result; /* Of `run`, as it is now. */
+    struct experiment_result result; /* The current result of `run`. */
     struct order_rows rows;
-    char script[ORDER_BYTES]; /* The order that is playing by itself, or "". */
-    uint64_t script_wait_ns;  /* The wall time since its last move. */
+    char script[ORDER_BYTES]; /* The order that is being played automatically, or "". */
+    uint64_t script_wait_ns;  /* The wall-clock time since its last move. */
     bool shows_hint;
     bool is_editing;
     bool shows_orders; /* A phone has room for either the requests or the table. */
@@ -41,7 +41,8 @@ void stepper_sync_with_explore_state(struct explore *explore, bool has_entered_s
 void stepper_close(struct explore *explore);
 /* `index` is the position of the impossible move in the order, from 0. */
 void stepper_set_impossible_move_error(struct error *error, const char *order, size_t index);
-/* Returns true, and says why, if the stepper could play only the start of the order `asked`. */
+/* Returns true and sets the error if the stepper could play only the start of the `requested`
+ * order. */
 bool stepper_find_impossible_move(const struct explore *explore, const char *asked,
                                   struct error *error);
 /* Both do nothing if a move is impossible. The second starts from the first move, one at a time. */
@@ -50,11 +51,10 @@ void stepper_play_execution_order(struct model *model, const char *order);
 void stepper_choose_row(struct model *model, int row);
 /* Returns true if a move was played. */
 bool stepper_advance_autoplay(struct explore *explore, uint64_t elapsed_ns);
-/* Plays the rest of the script and completes the table, for output without a clock. */
+/* Plays the rest of the automatic order and completes the table, for output without a clock. */
 void stepper_finish_autoplay_and_searches(struct explore *explore);
 
-/* --- What is offered (available_actions.c)
- * --------------------------------------------------------------- */
+/* --- Available rows and steps (available_actions.c) ------------------------------------------- */
 
 /* Lists the values of the selected setting, and STEPPER_EDITED_ROW where it applies. Without any
  * setting, the only row is 0. */
@@ -65,7 +65,8 @@ struct race_version stepper_get_race_configuration(const struct explore *explore
                                                    const struct explore_position *position);
 /* Returns NULL while a tour withholds the row. */
 const struct order_row *stepper_find_row(const struct explore *explore, int row);
-bool stepper_has_challenge(const struct explore *explore); /* It has not been won yet. */
+/* Returns false once the challenge has been won. */
+bool stepper_has_challenge(const struct explore *explore);
 bool stepper_shows_table(const struct explore *explore);
 /* Returns the selected row's shortest order that is not safe, or NULL. */
 const char *stepper_get_unsafe_execution_order(const struct explore *explore);
@@ -81,11 +82,11 @@ struct stepper_step {
         STEPPER_NEXT_TAB,
         STEPPER_LEAVE
     } kind;
-    int index; /* Of the row or the control. */
+    int index; /* The index of the row or the control. */
 };
 struct stepper_step stepper_get_next_step(const struct explore *explore);
 
-/* --- Words (text.c) --------------------------------------------------------------------------- */
+/* --- Text (text.c) ---------------------------------------------------------------------------- */
 
 void stepper_make_caption(struct explore_caption *caption, const struct explore *explore,
                           enum language language);

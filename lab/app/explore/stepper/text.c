@@ -209,8 +209,8 @@ static void fill_stepper_caption(struct explore_caption *caption, const struct e
                  fill_stepper_placeholder, &filler);
 }
 
-/* A headline with `if=` or `after=` describes a finished order, and any other describes the code.
- * None of them knows the learner's edits. */
+/* A headline with `if=` or `after=` describes a finished order, and any other describes the
+ * code. None of them applies to code that the learner has edited. */
 static const struct experiment_text *find_headline(const struct explore *explore, bool of_result)
 {
     const struct stepper *stepper = explore->stepper;

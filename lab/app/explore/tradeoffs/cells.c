@@ -58,7 +58,7 @@ const char *tradeoffs_get_cause_label(enum capacity_cause cause, enum language l
     return labels[cause].in[language];
 }
 
-/* While a search goes on, its cell shows the most users that have passed. */
+/* While a search is running, its cell shows the highest number of users that has passed. */
 static void describe_capacity(struct tradeoffs_figure *figure,
                               const struct tradeoffs_column *column,
                               const struct experiment_result *result, enum language language)
@@ -185,7 +185,8 @@ static bool has_option_passed(const struct tradeoffs_report *report, int option)
     return true;
 }
 
-/* The least harm is still harm, and a column in which all are equal favors none. */
+/* The lowest value of a harmful metric is not good unless it is 0, and a column in which all
+ * options tie marks none as good. */
 static bool is_figure_good(const struct tradeoffs_report *report, struct tradeoffs_cell cell)
 {
     const struct tradeoffs_column *column = &report->table->columns[cell.column];

@@ -1,4 +1,4 @@
-/* A trade-off table's figures and words, as every front end shows them. */
+/* Computes a trade-off table's figures and sentences, which every front end shows. */
 #ifndef LAB_APP_EXPLORE_TRADEOFFS_CELLS_H
 #define LAB_APP_EXPLORE_TRADEOFFS_CELLS_H
 
@@ -24,9 +24,10 @@ struct tradeoffs_report {
     int computed_options, computed_columns; /* These exceed the table's counts only for JSON. */
     struct tradeoffs_figure figures[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS];
     char answer[2 * EXPLORE_TEXT_BYTES]; /* After an error, it is that error instead. */
-    size_t advice_bytes;                 /* Its first sentence, if that is a recommendation. */
+    /* The length of the answer's first sentence, if that is a recommendation. */
+    size_t advice_bytes;
     char conditions[EXPLORE_TEXT_BYTES]; /* The fields and the `conditions` line. */
-    struct error error; /* Of the first cell that failed; `id` is NULL otherwise. */
+    struct error error; /* The error of the first cell that failed. `id` is NULL if none did. */
 };
 
 /* --- The runs (cells.c) ----------------------------------------------------------------------- */
@@ -59,7 +60,7 @@ void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *r
 
 /* Appends the `caveat` lines as a Markdown list, or nothing. */
 void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *report);
-/* Appends the lines that give the real programs this option, or nothing. */
+/* Appends the configuration lines that apply this option to the real programs, or nothing. */
 void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *report, int option);
 /* Appends the option's settings under its label, and then the conditions and the caveats. */
 void tradeoffs_append_notes(struct text *to, const struct tradeoffs_report *report, int option);

@@ -5,7 +5,8 @@
 
 #define CONTENT_ROWS 160 /* The longest texts of a file fit, even on a phone. */
 
-/* A recommendation arrives in parts, so it gets these rows in advance and the table stays put. */
+/* A recommendation arrives in parts, so these rows are reserved for it and the table does not
+ * move. */
 #define ANSWER_ROWS       3
 #define LARGE_ANSWER_ROWS 2
 
@@ -89,7 +90,7 @@ static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing)
     return ui_min(end ? end : tradeoffs_draw_list(drawing), canvas->rows);
 }
 
-/* Returns their number. The first is the main button. */
+/* Returns the number of buttons. The first is the main button. */
 static int list_tradeoffs_buttons(const struct model *model, struct ui_button buttons[4])
 {
     const struct explore *explore = explore_get_state(model);

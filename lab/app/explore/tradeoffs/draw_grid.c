@@ -6,7 +6,7 @@
 #define HEADING_ROWS     3
 #define MIN_FIGURE_WIDTH 8 /* It keeps most columns in place while their figures arrive. */
 #define MAX_COLUMN_GAP   5
-#define OPEN_OPTION_ROWS 2 /* These hold the label and what the option suits. */
+#define OPEN_OPTION_ROWS 2 /* These rows hold the label and the option's use case. */
 
 struct grid_heading {
     char lines[HEADING_ROWS][EXPLORE_LABEL_BYTES];
@@ -18,12 +18,12 @@ struct tradeoffs_grid {
     int starts[TRADEOFFS_COLUMNS], ends[TRADEOFFS_COLUMNS]; /* A start includes the gap. */
     int cause_widths[TRADEOFFS_COLUMNS]; /* A capacity is followed by its cause. */
     int heading_rows;
-    bool is_open; /* Every option has a second row, with what it suits and its notes. */
+    bool is_open; /* Every option has a second row, with its use case and its notes. */
 };
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-/* Returns false if the words need more than `max_rows` lines of this width. */
+/* Returns false if the text needs more than `max_rows` lines of this width. */
 static bool wrap_grid_heading(struct grid_heading *heading, const char *words, int width,
                               int max_rows)
 {
@@ -45,7 +45,7 @@ static bool wrap_grid_heading(struct grid_heading *heading, const char *words, i
     return true;
 }
 
-/* These columns get the room for any result in advance, because theirs arrive slowly. */
+/* These columns reserve the width of any result in advance, because their results arrive slowly. */
 static int measure_widest_verdict(enum language language)
 {
     int width = 0;
@@ -93,7 +93,7 @@ static bool has_notes_below_figures(const struct tradeoffs_column *column)
     return false;
 }
 
-/* What an option suits may run on under the figures, up to the first column that has notes. */
+/* An option's use case may extend under the figures, up to the first column that has notes. */
 static bool do_suits_fit(const struct tradeoffs_grid *grid, const struct tradeoffs_report *report)
 {
     const struct tradeoffs *table = report->table;
@@ -199,7 +199,7 @@ static void draw_grid_option(struct tradeoffs_drawing *drawing, const struct tra
                     tradeoffs_get_cell_spot((struct tradeoffs_cell){index, i}));
 }
 
-/* Draws what the selected option suits, and the note of the selected figure. */
+/* Draws the selected option's use case, and the note of the selected figure. */
 static int draw_grid_footer(const struct tradeoffs_drawing *drawing, int row)
 {
     const struct tradeoffs_report *report = &drawing->report;

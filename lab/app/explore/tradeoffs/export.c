@@ -11,8 +11,8 @@ static void append_without_marks(struct text *to, const char *prose, const char 
     text_add(to, suffix);
 }
 
-/* Row -1 has the headings, column -1 the labels, and the column after the figures what each option
- * suits. */
+/* Row -1 has the headings, column -1 has the labels, and the column after the figures has each
+ * option's use case. */
 static void append_exported_cell(struct text *to, const struct tradeoffs_report *report, int row,
                                  int column)
 {

@@ -13,7 +13,7 @@ static void write_prose_json(struct json *json, const char *name, const char *pr
     json_string(json, name, words);
 }
 
-/* The words are those that open the cell's run, after the experiment's name. */
+/* Appends the arguments that open the cell's run, which follow the experiment's name. */
 static void append_cell_arguments(struct text *to, const struct tradeoffs_report *report,
                                   struct tradeoffs_cell cell, char separator)
 {

@@ -1,4 +1,4 @@
-/* The JSON and the verdict of `outage explore --tradeoffs`. */
+/* Writes the JSON of `outage explore --tradeoffs`, and checks the table's claims. */
 #ifndef LAB_APP_EXPLORE_TRADEOFFS_JSON_H
 #define LAB_APP_EXPLORE_TRADEOFFS_JSON_H
 

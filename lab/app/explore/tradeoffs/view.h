@@ -1,4 +1,4 @@
-/* The trade-off table on the screen, where it takes Explore's place while it is open. */
+/* Declares the trade-off screen, which replaces Explore while it is open. */
 #ifndef LAB_APP_EXPLORE_TRADEOFFS_VIEW_H
 #define LAB_APP_EXPLORE_TRADEOFFS_VIEW_H
 
@@ -50,7 +50,7 @@ void tradeoffs_reset_fields(struct model *model);
 /* Returns false with the reason in the model's message. */
 bool tradeoffs_apply_fields(struct model *model, const struct script_fields *fields);
 
-/* --- The dialogue of --plain (plain.c) -------------------------------------------------------- */
+/* --- The interactive mode of --plain (plain.c) ------------------------------------------------ */
 
 enum tradeoffs_reply { TRADEOFFS_NOT_UNDERSTOOD, TRADEOFFS_ANSWERED, TRADEOFFS_CHANGED };
 enum tradeoffs_reply tradeoffs_run_plain_line(struct model *model, const char *line);

@@ -1,5 +1,7 @@
-/* `view: clocks`: each order on two time axes, at the time when it was placed and at the time in
- * its Snowflake ID. Where the lines of two orders cross, their IDs are out of order. */
+/*
+ * `view: clocks` shows each order on two time axes: at the time when it was placed, and at the time
+ * in its Snowflake ID. Where the lines of two orders cross, their IDs are out of order.
+ */
 #include "lab/app/pictures/explore/shapes.h"
 #include "lab/app/pictures/ids_latest.h"
 #include "sim/engine/minmax.h"
@@ -31,7 +33,7 @@ static uint64_t get_id_skew_ns(const struct id_sample *id)
     return stamp_ns >= id->time_ns + CLOCK_MIN_SKEW_NS ? stamp_ns - id->time_ns : 0;
 }
 
-/* Both times are rounded by themselves, so that all marks scroll together. */
+/* Each of the two times is rounded separately, so that all marks scroll together. */
 static int get_clock_column(const struct clock_axes *axes, uint64_t time_ns)
 {
     const uint64_t back = axes->end_ns / axes->column_ns - time_ns / axes->column_ns;

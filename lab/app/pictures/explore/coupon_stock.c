@@ -1,5 +1,7 @@
-/* `view: stock`: two servers that hand out one stock, the locks at which their requests wait, and
- * what they have issued against that stock. */
+/*
+ * `view: stock` shows two servers that issue coupons from one stock, the locks at which their
+ * requests wait, and what they have issued against that stock.
+ */
 #include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/explore/shapes.h"
 #include "sim/route/route.h"
@@ -66,7 +68,8 @@ static bool read_stock_rush(const struct frame_context *stage, struct stock_rush
     return rush->database && rush->issued && rush->stock->initial > 0;
 }
 
-/* Draws a pile in front of what it waits for, which is filled while a request holds it. */
+/* Draws the waiting requests in front of the lock or pool, which is filled while a request holds
+ * it. */
 static void draw_pile_at_gate(struct canvas *canvas, struct rect area, int64_t waiting,
                               int64_t scale, const char *gate, bool is_held)
 {
@@ -80,7 +83,7 @@ static void draw_pile_at_gate(struct canvas *canvas, struct rect area, int64_t w
                        is_held ? &bar_healthy : &open, i == (area.rows - 1) / 2 ? gate : NULL);
 }
 
-/* The wire that follows the area carries the stock that the server's foremost request has read. */
+/* The wire to the right of the area shows the stock that the server's leading request has read. */
 static void draw_stock_server(struct frame_context *stage, struct canvas *canvas, struct rect area,
                               const struct stock_rush *rush, const struct part *server)
 {

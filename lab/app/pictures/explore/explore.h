@@ -1,6 +1,7 @@
 /*
- * The drawings that existing views use while `stage->exploring` is set.  Explore shows one case and
- * no question, and a drawing keeps its layout and its scale for every value of a setting.
+ * Declares the drawings that existing views use while the frame's `exploring` flag is set. Explore
+ * shows one case and no question, and a drawing keeps its layout and its scale for every value of a
+ * setting.
  *
  * Each function returns false, and draws nothing, if it cannot show this system at this size.
  */

@@ -1,4 +1,6 @@
-/* `view: line` and `view: sentinels` in Explore: an app, a master, its replica and the Sentinels.
+/*
+ * Draws `view: line` and `view: sentinels` in Explore: an app, a master, its replica and the
+ * Sentinels.
  */
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"
@@ -16,7 +18,7 @@ enum {
 struct failover {
     const struct look *look;
     const struct part *client;
-    const struct part *left, *right;  /* A Redis keeps its place when its role changes. */
+    const struct part *left, *right;  /* A Redis server keeps its position when its role changes. */
     const struct part *master, *peer; /* The peer is a replica, an old master or NULL. */
     const struct part *target;        /* The app writes to this one. */
     const struct part *victim;   /* The app wrote to this one when the latest fault happened. */

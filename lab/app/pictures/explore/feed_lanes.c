@@ -1,4 +1,7 @@
-/* `view: fan-out` in Explore: each consumer's current post, and the posts that wait behind it. */
+/*
+ * Draws `view: fan-out` in Explore: each consumer's current post, and the posts that wait behind
+ * it.
+ */
 #include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"

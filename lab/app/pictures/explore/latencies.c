@@ -1,5 +1,7 @@
-/* `view: latencies`: one bar for each of the latest HTTP responses. A lost packet that delays one
- * response is a single spike, whereas head-of-line blocking raises several bars in a row. */
+/*
+ * `view: latencies` shows one bar for each of the latest HTTP responses. A lost packet that delays
+ * one response is a single spike, whereas head-of-line blocking raises several bars in a row.
+ */
 #include "lab/app/history/request_log.h"
 #include "lab/app/pictures/explore/packet_capture.h"
 #include "lab/tui/ui/chart.h"

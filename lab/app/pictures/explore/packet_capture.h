@@ -1,4 +1,4 @@
-/* A client's first requests, as they are read from the captured TCP segments and QUIC datagrams. */
+/* Reads a client's first requests from the captured TCP segments and QUIC datagrams. */
 #ifndef LAB_APP_PICTURES_EXPLORE_PACKET_CAPTURE_H
 #define LAB_APP_PICTURES_EXPLORE_PACKET_CAPTURE_H
 

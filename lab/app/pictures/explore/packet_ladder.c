@@ -1,5 +1,7 @@
-/* `view: ladder` in Explore: the packets of one request, with those that travel together as one
- * arrow.  With few rows, the reply is drawn beside what it answers, so a row is a round trip. */
+/*
+ * Draws `view: ladder` in Explore: the packets of one request, with those that travel together as
+ * one arrow. With few rows, the reply is drawn beside what it answers, so a row is a round trip.
+ */
 #include <assert.h>
 
 #include "lab/app/pictures/explore/packet_capture.h"
@@ -122,7 +124,7 @@ struct round_trips {
     int count;
 };
 
-/* The rows of the close go first if there are too many, and then the oldest. */
+/* If there are too many rows, those of the close are dropped first, and then the oldest. */
 static int pair_flights_into_round_trips(const struct packet_ladder *flights, int max_rows,
                                          struct round_trips *trips)
 {

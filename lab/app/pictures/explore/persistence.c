@@ -1,4 +1,7 @@
-/* `view: disk` in Explore, and `view: page-cache`: the writes that are not on disk yet. */
+/*
+ * Draws `view: disk` in Explore, and `view: page-cache`. Both show the writes that are not on disk
+ * yet.
+ */
 #include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"

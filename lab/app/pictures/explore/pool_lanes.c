@@ -1,5 +1,7 @@
-/* `view: pool` in Explore: a lane for each connection, which shows what its request has held it
- * for. Several instances get a row of connections each, above the database's limit. */
+/*
+ * Draws `view: pool` in Explore. Each connection has a lane, which shows what its request has held
+ * it for. Several instances get a row of connections each, above the database's limit.
+ */
 #include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/database.h"
 #include "lab/app/pictures/explore/explore.h"

@@ -1,4 +1,4 @@
-/* `view: budget`: a server's memory as one bar, which its connections fill. */
+/* `view: budget` shows a server's memory as one bar, which its connections fill. */
 #include <assert.h>
 
 #include "lab/app/numbers/figures.h"
@@ -15,7 +15,8 @@ enum {
 
 struct budget {
     const struct look *look;
-    const struct wall_use *limits; /* The index is an enum server_wall. */
+    /* It is indexed by the kind of limit, such as the heap or the threads. */
+    const struct wall_use *limits;
     const struct server_memory *memory;
     const struct part *users, *server, *host;
     int64_t connected, not_connected;
@@ -255,7 +256,7 @@ static int measure_meter_width(const struct ui_meter *meter)
     return ui_max(BUDGET_METER_COLUMNS, ui_width(meter->label) + ui_width(meter->value) + 6);
 }
 
-/* The meters share one row, and the least utilized ones go if it is too narrow. */
+/* The meters share one row, and the least utilized ones are dropped if it is too narrow. */
 static void draw_limit_meters(struct canvas *canvas, struct rect area, struct ui_meter *meters,
                               int count)
 {

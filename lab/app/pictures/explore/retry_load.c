@@ -1,5 +1,7 @@
-/* `view: storm` in Explore: orders and retries against the server's capacity, above the queue that
- * their excess builds. */
+/*
+ * Draws `view: storm` in Explore: orders and retries against the server's capacity, above the queue
+ * that their excess builds.
+ */
 #include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"

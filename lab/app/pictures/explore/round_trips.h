@@ -1,4 +1,4 @@
-/* The form of `view: code` in Explore for routes that only read from a database. */
+/* Draws the form of `view: code` in Explore for routes that only read from a database. */
 #ifndef LAB_APP_PICTURES_EXPLORE_ROUND_TRIPS_H
 #define LAB_APP_PICTURES_EXPLORE_ROUND_TRIPS_H
 

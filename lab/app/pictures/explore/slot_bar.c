@@ -1,4 +1,6 @@
-/* `view: slots` in Explore: the hash slots as one bar, with the nodes of each range below it. */
+/*
+ * Draws `view: slots` in Explore: the hash slots as one bar, with the nodes of each range below it.
+ */
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"
 

@@ -1,5 +1,7 @@
-/* `view: tcp-close`: the packets that close a client's first connection, numbered as the steps of
- * the 4-way handshake, between the states of the two sockets. */
+/*
+ * `view: tcp-close` shows the packets that close a client's first connection, numbered as the steps
+ * of the 4-way handshake, between the states of the two sockets.
+ */
 #include "lab/app/pictures/explore/packet_capture.h"
 #include "sim/net/tcp/tcp_state.h"
 

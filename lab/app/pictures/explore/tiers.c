@@ -1,5 +1,7 @@
-/* `view: map` in Explore, and `view: checks` with a standby balancer: the path of a request through
- * tiers that have one or two components. */
+/*
+ * Draws `view: map` in Explore, and `view: checks` with a standby balancer. Both show the path of a
+ * request through tiers that have one or two components.
+ */
 #include <assert.h>
 
 #include "lab/app/pictures/explore/explore.h"
@@ -71,7 +73,7 @@ static bool is_process_without_tier(const struct tiers *tiers, const struct part
            !tiers_contain_component(tiers, part);
 }
 
-/* Returns false unless every process has a place. */
+/* Returns false unless every process belongs to a tier. */
 static bool group_processes_into_tiers(const struct frame_context *stage, struct tiers *tiers)
 {
     const struct look *look = stage->looks[0];

@@ -1,5 +1,8 @@
-/* `view: waterfall`: a client's first requests on one time axis, each split into its handshakes and
- * the request itself.  Pauses between the requests are left out, so that the bars stay readable. */
+/*
+ * `view: waterfall` shows a client's first requests on one time axis, each split into its
+ * handshakes and the request itself. Pauses between the requests are left out, so that the bars
+ * stay readable.
+ */
 #include <assert.h>
 
 #include "lab/app/numbers/figures.h"
@@ -248,7 +251,7 @@ static void draw_lost_ack_or_fin_note(struct frame_context *stage, const struct 
     }
 }
 
-/* Says what became of the connection in the pause that the axis leaves out. */
+/* Describes what happened to the connection in the pause that the axis leaves out. */
 static void draw_connection_outcome_note(struct frame_context *stage, const struct waterfall *view,
                                          struct canvas *canvas, int row,
                                          const struct captured_request *request)

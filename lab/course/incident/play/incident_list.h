@@ -18,7 +18,7 @@ struct oncall_offer {
 uint32_t oncall_list_incidents(struct oncall_offer *offers, uint32_t max_count);
 
 /* Opens an incident by number, folder name or path. On failure, returns NULL and writes the
- * reason to `why`. */
+ * reason to `error_text`. */
 struct incident *oncall_find(const char *name, enum language language, struct text *why);
 
 #endif

@@ -82,7 +82,7 @@ void oncall_cell_add(struct text *to, const char *words)
     text_add(to, " |");
 }
 
-/* `words` has the column headings, separated by bars. */
+/* `headings` has the column headings, separated by bars. */
 static void table_begin(struct text *to, const char *words)
 {
     text_printf(to, "\n| %s |\n|", words);

@@ -152,7 +152,7 @@ enum oncall_asks {
     ONCALL_ASKS_DISPROVES
 };
 enum oncall_asks oncall_asks(const struct oncall *oncall);
-/* Its text, or "" if a command is expected. */
+/* Returns the text of the open question, or "" if a command is expected. */
 const char *oncall_question(const struct oncall *oncall);
 
 /* Returns whether all paging alerts have cleared, so that `resolve` is accepted. */
@@ -197,7 +197,8 @@ struct oncall_said {
     const char *subject; /* The component that the output is about, or "". */
     bool unanswered;     /* That component could not be reached. */
 };
-/* For words that are already on the screen, so that they can be clicked. */
+/* Returns whether a component other than an alert has this name. The console uses it to make
+ * names clickable. */
 bool oncall_has_component(const struct oncall *oncall, const char *name);
 uint32_t oncall_said_count(const struct oncall *oncall);
 struct oncall_said oncall_said(const struct oncall *oncall, uint32_t i);

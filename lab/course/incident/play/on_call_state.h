@@ -173,11 +173,11 @@ struct oncall {
     struct oncall_options options;
     struct session *session;
     struct error trouble;
-    enum oncall_stage stage, paused; /* `paused` is the stage before the pause. */
+    enum oncall_stage stage, paused; /* The current stage, and the stage to resume after a pause. */
 
     struct said *said;
     uint32_t said_count, said_limit;
-    /* The lines as typed. In contrast, `said` has an entry for each command of a chain. */
+    /* The lines as typed. In contrast, the transcript has an entry for each command of a chain. */
     char **history;
     uint32_t history_count, history_limit;
     struct text *capture; /* Receives the session's output. May be NULL. */
@@ -211,11 +211,12 @@ struct oncall {
     struct wager wagers[BETS_MAX];
     uint32_t wager_count;
     uint32_t held_said;
-    char held_word[LINE_MAX_BYTES]; /* An on-call command that is waiting instead of `held`. */
+    /* An on-call command that is waiting instead of `held_command`. */
+    char held_word[LINE_MAX_BYTES];
     bool holds;                     /* Only Enter runs the waiting command. */
     unsigned bet_graphs;            /* A bit for each graph that can be chosen in a prediction. */
     char question[400];
-    /* The entries from `bets_made` on are about the waiting command. */
+    /* The entries from `first_open_prediction` on are about the waiting command. */
     struct oncall_bet bets[BETS_MAX];
     uint32_t bet_count, bets_made;
 

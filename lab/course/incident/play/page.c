@@ -31,7 +31,7 @@ static const char *const common_commands[] = {"tell",    "start", "stop",    "re
                                               "isolate", "add",   "power-on"};
 static const char *const database_commands[] = {"promote", "dump", "restore"};
 
-/* Computes the delay of `line`, and adds `words` to the row with that delay or to a new row.
+/* Computes the delay of `line`, and adds `label` to the row with that delay or to a new row.
  * Returns the new number of rows. */
 static uint32_t add_command_delay(struct oncall *oncall, struct oncall_price *prices,
                                   uint32_t count, uint32_t max_count, const char *line,

@@ -131,7 +131,7 @@ uint32_t oncall_bets_open(const struct oncall *oncall, const struct oncall_bet *
     return oncall->bet_count - oncall->bets_made;
 }
 
-/* Creates a wager for each graph that someone chose. The timeline shows the first. */
+/* Schedules a check of each graph that someone chose. The timeline shows the first. */
 static void wagers_make(struct oncall *oncall, const struct oncall_graph *graphs,
                         struct ordered *order)
 {

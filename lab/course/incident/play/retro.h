@@ -14,7 +14,8 @@
 
 #define ONCALL_QUESTIONS 3
 
-/* Return question `i` and its answer. The answer is "" if the question is open or was skipped. */
+/* These return question `i` and its answer. The answer is "" if the question is open or was
+ * skipped. */
 const char *oncall_retro_question(const struct oncall *oncall, uint32_t i);
 const char *oncall_retro_answer(const struct oncall *oncall, uint32_t i);
 /* Returns the index of the current question, or ONCALL_QUESTIONS if all are done. */

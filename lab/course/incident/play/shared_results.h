@@ -30,7 +30,7 @@ uint64_t oncall_seed(const struct oncall *oncall);
 /* Call the following functions only after the retrospective has finished its runs. */
 void night_line_add(struct oncall *oncall, struct text *to);
 /* Parses the first result line in the text. If it is rejected, returns false and writes the
- * reason to `why`. */
+ * reason to `error_text`. */
 bool night_read(struct oncall *oncall, const char *words, struct night *night, struct text *why);
 /* Adds a result, or replaces the one with the same name. Returns false if the table is full. */
 bool nights_add(struct oncall *oncall, const struct night *night);

@@ -106,8 +106,7 @@ void bouncer_import_text(struct given *given, const char *text)
 
 /* --- Importing a file alone ------------------------------------------------------------------- */
 
-/* Returns whether some line starts with one of the words, followed by one of the characters in
- * `signs`. */
+/* Returns whether some line starts with one of the words, followed by one of the `separators`. */
 static bool line_begins(const struct import *import, const char *words, const char *signs)
 {
     const char *at = import->text, *line;

@@ -15,7 +15,7 @@ static void skip_unsupported_limit(const struct nginx_site *site,
                          "로드 밸런서가 지원하지 않는 값입니다");
 }
 
-/* Returns the rest of the first argument that starts with `head`, or NULL. */
+/* Returns the rest of the first argument that starts with `prefix`, or NULL. */
 static const char *word_after(const struct nginx_directive *directive, const char *head)
 {
     for (uint32_t i = 1; i < directive->count; i++)

@@ -69,7 +69,7 @@ struct nginx_route {
     uint64_t connect_ns, read_ns, tries, keepalive_ns; /* The last two are 0 if not set. */
     uint64_t tunnel_ns;          /* The read timeout of its WebSocket location, or 0. */
     uint64_t keepalive_requests; /* From the upstream block. */
-    bool is_websocket;           /* `said` is in a location that passes the Upgrade header on. */
+    bool is_websocket;           /* `directive` is in a location that passes the Upgrade header on. */
     struct nginx_cures cures;
     struct nginx_reuse reuse;
     const struct nginx_directive *keepalive; /* NULL unless the upstream block sets it. */
@@ -117,8 +117,8 @@ void nginx_write_keepalive(FILE *to, const struct nginx_site *site,
 struct nginx_maker {
     const struct nginx_site *site;
     const char *name; /* The name of the first balancer. */
-    /* Lists at most `room` components for a server's address, and may write their lines to the
-     * world. Returns 0 if none can be a backend. */
+    /* Lists at most `capacity` components for a server's address, and may write their lines to
+     * the world. Returns 0 if none can be a backend. */
     uint32_t (*parts)(void *user, const struct nginx_route *route,
                       const struct nginx_server *server, char (*names)[PLAN_NAME], uint32_t room);
     /* Writes the line for nginx's host. It is called at most once. */

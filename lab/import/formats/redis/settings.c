@@ -215,8 +215,8 @@ static bool placeholders_fill(struct command *filled, const struct command *comm
     return true;
 }
 
-/* `whole` is false if the line had too many words to store. That is an error only if the setting
- * is simulated. */
+/* `is_complete` is false if the line had too many words to store. That is an error only if the
+ * setting is simulated. */
 static void add_setting_entry(struct settings *settings, const struct command *command, bool whole)
 {
     struct entry *entry = setting_entry(settings);

@@ -45,7 +45,7 @@ void settings_print(const struct settings *settings);
 bool settings_has(const struct settings *settings, const char *name);
 /* Returns the value of `dir`, or "" if nothing sets it. */
 const char *settings_directory(const struct settings *settings);
-/* The line of a configuration file that sets it, or `otherwise` if no such file does. */
+/* Returns the line of a configuration file that sets it, or `fallback` if no such file does. */
 struct source_line settings_source(const struct settings *settings, const char *name,
                                    struct source_line otherwise);
 

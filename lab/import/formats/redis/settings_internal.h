@@ -18,8 +18,9 @@ enum about {
     ABOUT_COUNT
 };
 
-/* The outcome of a line. FATE_TAKEN means that it was imported, and FATE_NEAREST that it was
- * imported with a different value. The others give the reason why it is not in the world. */
+/* The outcome of a line. LINE_IMPORTED means that it was imported, and LINE_CLAMPED that it was
+ * imported with the nearest supported value. The others give the reason why it is not in the
+ * world. */
 enum fate {
     FATE_TAKEN,
     FATE_NEAREST,
@@ -34,13 +35,13 @@ enum fate {
 
 /* One line. A file may have a million of them. */
 struct entry {
-    uint32_t line, by; /* `by` is the entry that replaced this one. */
+    uint32_t line, by; /* `replaced_by` is the index of the entry that replaced this one. */
     uint16_t file;     /* An index into settings->files. */
     uint8_t fate, about;
     int16_t row;      /* An index into the Redis parameter table, or -1. */
     char *own;        /* An owned copy of text from the file, or NULL. */
     const char *name; /* As written, in lower case. */
-    /* For FATE_UNKNOWN, the most similar name or NULL. For FATE_MISSING, the path. */
+    /* For LINE_UNKNOWN_NAME, the most similar name or NULL. For LINE_FILE_MISSING, the path. */
     const char *other;
 };
 
@@ -90,7 +91,7 @@ uint32_t settings_file_add(struct settings *settings, const char *path);
 void settings_parse_include(struct settings *settings, const struct directive *directive);
 
 /* --- settings.c ------------------------------------------------------------------------------- */
-/* Returns a copy of text from the file that is safe to put in a comment, for entry->own. */
+/* Returns a copy of text from the file that is safe to put in a comment, for entry->owned_text. */
 char *setting_keep(const char *words);
 /* Makes room for one more entry, and returns it. */
 struct entry *setting_entry(struct settings *settings);

@@ -26,7 +26,7 @@ static const char *option_of(const struct compose_service *service, const char *
 }
 
 /* Returns the number after one of the options or, if none is present, the value of the variable.
- * Returns `otherwise` if the number is missing or out of range. */
+ * Returns `fallback` if the number is missing or out of range. */
 static unsigned long count_of(const struct compose_service *service, const char *options,
                               const char *variable, unsigned long otherwise)
 {

@@ -228,7 +228,7 @@ static void property_follow(struct compose *compose, struct compose_service *ser
     /* A variable such as REDIS_HOST means something only through the property that refers to it. */
     bool is_bound = property->rank != RANK_ENVIRONMENT || strncmp(key, "spring", 6) == 0;
     if (!is_bound && !backend)
-        return; /* environment_take has already followed the variable. */
+        return; /* The variable was already followed when the service's environment was read. */
     backend = backend || !is_bound ? backend : backend_of_key(key);
     if (!backend && is_bound && import_has(key, "datasource|r2dbc") && ends_with(key, "url") &&
         !import_has(value, ":h2:|:hsqldb:"))

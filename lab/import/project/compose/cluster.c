@@ -34,8 +34,8 @@ static const char *listed_cluster_nodes(const struct compose *compose,
     return service->cluster && nodes[0] ? nodes : NULL;
 }
 
-/* Creates a cluster from the unassigned nodes listed in `named`, or from all of them if it is
- * NULL. If `replicas` is negative, half of the nodes become replicas when there are six or more. */
+/* Creates a cluster from the unassigned nodes in `node_list`, or from all of them if it is NULL.
+ * If `replicas` is negative, half of the nodes become replicas when there are six or more. */
 static void cluster_make(struct compose *compose, const char *named, long replicas)
 {
     uint32_t indexes[MAX_CLUSTER_NODES], count = 0, nodes = 0, written = 0;

@@ -10,7 +10,7 @@
 #include "lab/import/project/compose/volumes.h"
 #include "lab/import/common/plan.h"
 
-#define REPLICAS_MOST 16u /* The most servers that one balancer supports. */
+#define REPLICAS_MOST 16u /* The maximum number of servers that one balancer supports. */
 #define WAYS_MAX      8u
 #define COMPOSE_MAX_DEFINITIONS                                                                    \
     16u /* Limits the definitions of one service, counting overrides and bases.                    \
@@ -127,8 +127,8 @@ struct compose_service {
     char machine[PLAN_NAME];              /* The machine of its last replica. */
     char mix[640];                        /* For a gateway, the route= of its clients. */
     uint32_t made; /* The number of components generated so far; 0 if it is not simulated. */
-    /* `begun`: generation has started. `none`: it produced no component, and a comment explains
-     * why. */
+    /* `generation_started` prevents generating it twice. `is_omitted` means that it produced no
+     * component, and a comment explains why. */
     bool begun, none;
     bool balances; /* It is also simulated as a balancer. */
     bool called;   /* A server, worker or balancer in the world calls it. */
@@ -190,7 +190,7 @@ void compose_reserve(struct compose *compose, uint32_t count);
 struct compose_service *compose_service_add(struct compose *compose, const char *name,
                                             enum compose_part part, struct source_line source);
 void compose_identify(
-    struct compose_service *service);           /* Sets `part` and `program` from the image. */
+    struct compose_service *service);           /* Sets `type` and `program` from the image. */
 bool compose_is_stock_image(const char *image); /* A database, a proxy or a known tool. */
 void compose_host_add(struct compose_service *service, const char *host);
 void compose_keep_yaml(struct compose *compose, struct yaml *yaml);
@@ -300,8 +300,8 @@ void uses_read(struct compose *compose);
 /* Does nothing if `other` is negative or the service itself. */
 void compose_use_add(struct compose *compose, struct compose_service *service, int other,
                      uint32_t how, struct source_line source);
-/* Adds the services that a text names as hosts: redis:6379, //db/shop, user@db, --host=db.  With
- * `alone`, a bare word counts too.  Returns false if it names none. */
+/* Adds the services that a text names as hosts: redis:6379, //db/shop, user@db, --host=db. With
+ * `accepts_bare_word`, a bare word counts too. Returns false if it names none. */
 bool compose_hosts_take(struct compose *compose, struct compose_service *service, const char *text,
                         bool alone, uint32_t how, struct source_line source);
 bool compose_is_gateway(const struct compose_service *service);

@@ -79,7 +79,7 @@ static void write_duration_parameter(const struct config *config, const char *pa
         plan_write_setting(config->compose->import->world, parameter, ns, UNIT_DURATION);
 }
 
-/* Reports each key of the map that is not in `read`, a list of the form "a|b". */
+/* Reports each key of the map that is not in `known_keys`, a list of the form "a|b". */
 static void report_unsimulated_keys(const struct config *config, yaml_value map, const char *read)
 {
     for (yaml_value i = yaml_first(config->yaml, map); i; i = yaml_next(config->yaml, i)) {

@@ -48,7 +48,7 @@ static bool labels_read(const struct compose *compose, const char *labels,
 }
 
 /* Appends a selector: `a.up` for one component, `(a.up or b.up)` for several, and the metric of
- * all components if `parts` is empty. */
+ * all components if `components` is empty. */
 static void selector_add(struct text *to, const char *metric, const char *parts)
 {
     char part[PLAN_NAME];

@@ -133,7 +133,8 @@ bool compose_is_unused_library(const struct compose *compose, const struct compo
            (!call || source_call_entry(&compose->modules->index, call) == ENTRY_UNTRACED);
 }
 
-/* A mention shows no call path, so a shared module's client may serve only the other apps. */
+/* A reference in the code does not prove a call path, so a shared module's client may serve only
+ * the other apps. */
 static void shared_use_assume(struct compose *compose, const struct compose_service *service,
                               struct compose_use *use)
 {
@@ -168,7 +169,7 @@ static void shared_use_assume(struct compose *compose, const struct compose_serv
         evidence.line);
 }
 
-/* Requests do not wait for a Redis that only listeners and jobs use. */
+/* Requests do not wait for a Redis server that only listeners and jobs use. */
 static void background_uses_drop(struct compose *compose, struct compose_service *service)
 {
     const struct source_line template = spring_feature(service, FEATURE_REDIS_TEMPLATE),
@@ -191,8 +192,8 @@ static void background_uses_drop(struct compose *compose, struct compose_service
                 service->name, path_base(template.file), template.line);
 }
 
-/* A build file or a ConfigMap that all apps share gives a database even to one that turns it off.
- */
+/* A build file or a ConfigMap that all apps share adds a database even to an app that excludes
+ * DataSourceAutoConfiguration. */
 static void excluded_database_drop(const struct compose *compose, struct compose_service *service)
 {
     char value[PROPERTY_VALUE_BYTES];

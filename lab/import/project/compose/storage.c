@@ -14,7 +14,8 @@ bool compose_has_data_files(const struct compose_service *service)
            service->part == PART_LOG || (compose_is_sql(service) && service->part != PART_BOUNCER);
 }
 
-/* A database image is also used to run client programs, and test data is disposable. */
+/* Excludes containers that are probably disposable: a database image is also used to run client
+ * programs and to hold test data. */
 static bool keeps_data(const struct compose *compose, const struct compose_service *service)
 {
     return !import_has(service->name, "test|backup|dump|job|migrat|init|seed|setup|client") &&
@@ -53,7 +54,8 @@ static bool may_hold_settings(const struct compose_service *service, const char 
     return service->part != PART_SERVER && import_has_word(target, "conf|cnf|cfg|ini|templates");
 }
 
-/* Sidekiq and RQ have no other broker, and Celery uses Redis if it is given nothing else. */
+/* Records that a job queue uses this Redis server. Sidekiq and RQ have no other broker, and
+ * Celery uses Redis if no other broker is configured. */
 static void job_queue_add(const struct compose *compose, const struct compose_service *service)
 {
     for (const struct compose_service *worker = compose->services;
@@ -144,7 +146,8 @@ void compose_file_facts_add(const struct compose *compose, struct compose_servic
     if (service->is_unmatched)
         import_unknown_fact(service->import, FACT_UNMATCHED, NULL, service->source,
                             TR("its sources were not found", "소스를 찾지 못함"));
-    /* The official images of databases and proxies take no simulated setting from a variable. */
+    /* The official images of databases and proxies do not read any simulated setting from an
+     * environment variable. */
     if (service->unread_variables.file &&
         (service->part == PART_SERVER || import_has(service->image, "bitnami|redis-stack")))
         compose_settings_unknown(service, service->unread_variables,

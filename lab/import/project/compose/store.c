@@ -302,7 +302,8 @@ void compose_redis_make(struct compose *compose, struct compose_service *service
     settings_close(settings);
 }
 
-/* memcached keeps nothing on disk, and drops the oldest keys past -m megabytes, 64 without it. */
+/* memcached keeps nothing on disk and evicts the least recently used keys above -m megabytes,
+ * which defaults to 64. */
 void compose_memcached_make(struct compose *compose, struct compose_service *service,
                             const char *name)
 {
@@ -482,7 +483,7 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
     char machine[PLAN_NAME];
     uint32_t count;
     struct flag *flags = compose_split_command(compose, service, &count);
-    /* Generating them shows which are replicas. */
+    /* The Redis servers are generated first, because that reveals which of them are replicas. */
     for (uint32_t i = 0; i < compose->service_count; i++)
         if (compose->services[i].part == PART_STORE)
             compose_make(compose, i);

@@ -11,7 +11,7 @@ enum volume_type {
     VOLUME_PERSISTENT, /* A named volume, a bind mount, a PersistentVolumeClaim or the like. */
     VOLUME_ANONYMOUS,
     VOLUME_IN_IMAGE,  /* The anonymous volume of the image's VOLUME hides a mount above it. */
-    VOLUME_EMPTY_DIR, /* It outlives a restart of the container, but not its pod. */
+    VOLUME_EMPTY_DIR, /* Survives a restart of the container, but not the deletion of its pod. */
     VOLUME_TMPFS
 };
 

@@ -29,7 +29,7 @@ uint64_t compose_bytes(const char *text)
     return found && number >= 0 && number < 1e18 ? (uint64_t)number : 0;
 }
 
-/* Returns deploy.resources.limits.NAME, or else the key `older` that version 2 of the format
+/* Returns deploy.resources.limits.NAME, or else `legacy_key`, which version 2 of the format
  * used. */
 static const char *limit_of(const struct compose *compose, const struct compose_service *service,
                             const char *name, const char *older)
@@ -47,7 +47,7 @@ uint64_t compose_memory(const struct compose *compose, const struct compose_serv
     return bytes >= 1 << 20 && bytes <= (uint64_t)64 << 40 ? bytes : 0;
 }
 
-/* The CPU limit in hundredths of a core, or 0. */
+/* Returns the CPU limit in hundredths of a core, or 0. */
 static unsigned cpu_limit_of(const struct compose *compose, const struct compose_service *service)
 {
     const char *cpus = limit_of(compose, service, "cpus", "cpus");
@@ -437,8 +437,8 @@ static void service_make(struct compose *compose, uint32_t place)
     compose_address_make(compose, service);
 }
 
-/* Returns true if `used` must be generated before `service`. Servers and balancers need all
- * their dependencies first, whereas a broker needs only other brokers of its own kind. */
+/* Returns true if `dependency` must be generated before `service`. Servers and balancers need
+ * all their dependencies first, whereas a broker needs only other brokers of its own kind. */
 static bool must_generate_first(const struct compose_service *service,
                                 const struct compose_service *used)
 {

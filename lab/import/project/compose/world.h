@@ -17,7 +17,8 @@ void compose_make(struct compose *compose, uint32_t place);
 void compose_machine(struct compose *compose, struct compose_service *service, const char *part,
                      char machine[PLAN_NAME]);
 
-/* Calls compose_machine and then starts the component's line with `add KIND NAME on MACHINE`. */
+/* Calls compose_assign_machine and then starts the component's line with `add KIND NAME on
+ * MACHINE`. */
 void compose_part_begin(struct compose *compose, struct compose_service *service, const char *kind,
                         const char *name);
 /* Parses a size such as 512M, 1g or 1.5GB as Docker and the JVM do. Returns 0 if the text is not
@@ -30,7 +31,7 @@ struct given compose_given(const struct compose *compose, enum kind_id kind);
 /* Applies the variables whose names are `prefix` followed by a parameter name. */
 void compose_variables_take(const struct compose_service *service, const char *prefix,
                             struct given *given);
-/* Passes each of the container's files that match the pattern to `take`. Returns false if there
+/* Passes each of the container's files that match the pattern to `apply`. Returns false if there
  * is none. */
 bool compose_files_take(const struct compose *compose, const struct compose_service *service,
                         const char *pattern, struct given *given,

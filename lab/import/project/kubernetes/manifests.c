@@ -119,7 +119,7 @@ static char *references_expand(const struct compose_service *service, const char
     return expanded;
 }
 
-/* Only the names in a Secret are read. */
+/* Reads one envFrom entry. For a Secret, only the variable names are read. */
 static void env_from_read(const struct manifests *manifests, const struct object *workload,
                           yaml_value from, struct compose_service *service)
 {

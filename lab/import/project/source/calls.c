@@ -9,7 +9,7 @@
     2000U                    /* Limits each search, in tokens, so that no file is slow to scan. */
 #define STREAM_POLL_MS 2000U /* The default pollTimeout of a StreamMessageListenerContainer. */
 #define HTTP_VERBS     "get post put patch delete head method"
-/* These run their block or lambda at once.  Any other function may run it later. */
+/* These run their block or lambda immediately. Any other function may run it later. */
 #define INLINE_BLOCKS                                                                              \
     "if else for while do switch when try catch finally synchronized forEach* ifPresent* "         \
     "orElseGet"
@@ -17,7 +17,8 @@
 
 static const struct {
     const char *types, *methods;
-    const char *wait; /* If set, only this later call in the chain waits for the response. */
+    /* If set, the response is awaited only if one of these methods follows in the chain. */
+    const char *wait;
     enum call_kind kind;
     enum http_client client;
 } clients[] = {{"RestTemplate RestOperations",
@@ -289,7 +290,7 @@ void calls_scan(struct source_scan *scan, uint32_t open, uint32_t close)
             !runs_at_once(file, token_at(file, at)->parent - 1))
             call.timing = TIMING_UNKNOWN;
         client_classify(file, type, head, &call);
-        /* A send matters most after a write that a rollback can undo. */
+        /* Sending a message is most dangerous after a database write that a rollback can undo. */
         has_written |= token_is(file, at, "save* insert* update* delete* persist");
         call.is_unsafe |= has_written && (call.kind == CALL_KAFKA || call.kind == CALL_RABBIT);
         if (!call.title)

@@ -1,4 +1,6 @@
-/* Turns what an app's Java and Kotlin sources show into facts about the current component. */
+/*
+ * Converts the findings in an app's Java and Kotlin sources into facts about the current component.
+ */
 #ifndef LAB_IMPORT_PROJECT_SOURCE_EVIDENCE_H
 #define LAB_IMPORT_PROJECT_SOURCE_EVIDENCE_H
 
@@ -14,7 +16,8 @@ const struct source_call *source_redis_call(const struct compose *compose,
 /* Records a fact that names the call and its method. */
 void source_call_cite(struct compose *compose, const char *key, const char *target,
                       const struct source_call *call);
-/* If the app has endpoints but none leads to its main call, it is unknown whether requests wait. */
+/* If the app has endpoints but none leads to this call, records that it is unknown whether
+ * requests wait for the call. */
 void source_request_check(struct compose *compose, const struct compose_service *service,
                           const char *target, const struct source_call *call);
 /* Records how the service uses this backend. The service need not be a Spring app. */

@@ -129,7 +129,8 @@ static void members_read(struct source_scan *scan, uint32_t open, const struct s
 {
     const struct source_file *file = scan->file;
     const uint32_t close = open ? token_at(file, open)->partner : file->end;
-    /* `own` omits the annotations of the class, which a nested class does not inherit. */
+    /* `own_annotations` omits the annotations of the class, which a nested class does not
+     * inherit. */
     const struct source_method plain = {.module = scan->module};
     struct source_method member = *owner, own = plain;
     bool has_fun = false;

@@ -39,12 +39,12 @@ enum entry {
 
 struct source_method {
     uint64_t name, type, supertypes[SUPERTYPES_MAX]; /* Hashes of simple names. */
-    char *title;                                     /* "OrderService.place" */
-    struct source_line transaction;                  /* Its @Transactional. */
+    char *title;                                     /* For example, "OrderService.place". */
+    struct source_line transaction;                  /* The location of its @Transactional annotation. */
     char *profile;                                   /* The condition of its @Profile, or "". */
     char service[48]; /* The service that its @FeignClient names, or "". */
     uint32_t module, flags;
-    /* These two describe the app that was selected last. */
+    /* `entry` and `is_shared` apply to the most recently selected app. */
     enum entry entry;
     bool is_shared; /* Its module is a library that other apps may contain too. */
 };
@@ -78,7 +78,7 @@ struct source_call {
     enum call_timing timing;
     bool is_unsafe, is_on_this;
     const char *service; /* The service of the Feign method that it calls, or NULL. */
-    char *title;         /* "RestTemplate.postForObject", or NULL for CALL_OTHER. */
+    char *title;         /* For example, "RestTemplate.postForObject". NULL for CALL_OTHER. */
 };
 
 struct source_index {

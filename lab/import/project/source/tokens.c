@@ -125,7 +125,8 @@ static void profile_add(struct source_file *file, uint32_t open)
                                  (functions += token_is(file, end, "fun")) < 2;)
         end = token_next(file, end);
     range->to = token_at(file, token_is(file, end, "{") ? token_at(file, end)->partner : end)->at;
-    /* The value of a constant is not known, so its condition is taken to hold. */
+    /* The value of a constant is unknown, so a condition that consists only of constants is
+     * assumed to be true. */
     file->profile_count += range->condition[strspn(range->condition, ",")] != 0;
 }
 

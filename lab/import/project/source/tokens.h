@@ -8,7 +8,8 @@ struct code_token {
     const char *at;
     uint32_t bytes, line;
     uint32_t parent;  /* The bracket that encloses it, or 0. */
-    uint32_t partner; /* For a bracket, the matching bracket. Any other token is its own partner. */
+    /* For a bracket, the index of the matching bracket. For any other token, its own index. */
+    uint32_t partner;
 };
 
 #define SOURCE_PROFILES_MAX 32
@@ -25,7 +26,7 @@ struct source_file {
     const char *path;
     char *text;                /* Without comments and imports. */
     char *code;                /* Also without strings. */
-    struct code_token *tokens; /* From 1 to `end` - 1.  Those at 0 and `end` are empty. */
+    struct code_token *tokens; /* Valid from 1 to `end` - 1. The tokens at 0 and `end` are empty. */
     uint32_t end;
     bool is_kotlin;
     struct profile_range profiles[SOURCE_PROFILES_MAX];
@@ -38,7 +39,7 @@ void source_close(struct source_file *file);
 /* Returns only the `code` of a file, which the caller frees, or NULL. */
 char *source_code_read(const char *path);
 
-/* Returns the condition of the innermost @Profile around this place in `code`, or "". */
+/* Returns the condition of the innermost @Profile around this position in `code`, or "". */
 const char *source_profile_at(const struct source_file *file, const char *at);
 
 /* An index outside the file gives an empty token. */
@@ -46,7 +47,7 @@ const struct code_token *token_at(const struct source_file *file, uint32_t index
 /* Returns true if the token is one of the words "a b c". A word that ends with * is a prefix. */
 bool token_is(const struct source_file *file, uint32_t index, const char *words);
 bool token_is_name(const struct source_file *file, uint32_t index);
-/* Returns the first such token from `from` to `to` - 1, at any depth, or 0. */
+/* Returns the first token from `from` to `to` - 1, at any depth, that is one of the words, or 0. */
 uint32_t token_find(const struct source_file *file, uint32_t from, uint32_t to, const char *words);
 /* Returns the next token at the same depth. */
 uint32_t token_next(const struct source_file *file, uint32_t index);

@@ -142,7 +142,8 @@ static void obsolete_add(struct compose *compose, const struct compose_service *
 {
     const struct spring *spring = service->spring;
     char detail[100], remedy[300], value[PROPERTY_VALUE_BYTES], other_value[PROPERTY_VALUE_BYTES];
-    /* An app that sets both spellings loses nothing, unless they have different numbers. */
+    /* If an app sets both the old and the new key, there is nothing to report unless their
+     * numbers differ. */
     properties_value(&spring->properties, property, value);
     /* Attempts include the first one and retries do not, so the number changes with the key. */
     const int difference = strcmp(other, RETRY "max-retries") == 0    ? -1
@@ -185,7 +186,7 @@ const struct property *boot_setting_find(struct compose *compose,
         return property;
     char words[300] = "";
     if (spring->version != 0 && !is_read_by_app(compose, service, property, name)) {
-        /* Before 3.4, no version of the HTTP clients' keys exists. */
+        /* Spring Boot has neither form of the HTTP client keys before 3.4. */
         if (range->replacement && (spring->version >= 304 || !strstr(name, "spring.http.")))
             snprintf(words, sizeof words, "%s%s", range->replacement, name + strlen(range->prefix));
         obsolete_add(compose, service, property, target ? target : key, words,

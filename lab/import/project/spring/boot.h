@@ -16,7 +16,8 @@ void boot_facts_add(struct compose *compose, const struct compose_service *servi
 const struct property *boot_setting_find(struct compose *compose,
                                          const struct compose_service *service, const char *name,
                                          const char *key, const char *target);
-/* Why a setting has no effect: the responsible line, a sentence about it, and what to change. */
+/* Explains why a setting has no effect: the responsible line, a description and the suggested
+ * fix. */
 struct bypass {
     struct source_line source;
     const char *detail, *remedy;
@@ -26,8 +27,9 @@ struct bypass {
  * the app may read the property itself. */
 bool boot_setting_bypass(struct compose *compose, const struct compose_service *service,
                          const char *name, const char *target, struct bypass bypass);
-/* Returns where the app's sources first have one of the words "a|b".  Comments and the code of
- * other profiles never count.  Strings count only on request, because they name properties. */
+/* Returns where the app's sources first contain one of the words "a|b". Comments and the code of
+ * other profiles are never searched. Strings, which can name properties, are searched only if
+ * `with_strings` is set. */
 struct source_line spring_code_find(const struct compose *compose,
                                     const struct compose_service *service, const char *words,
                                     bool with_strings);

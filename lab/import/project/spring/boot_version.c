@@ -54,7 +54,8 @@ static void parse_variable_reference(const char *at, char name[VARIABLE_BYTES])
         name[0] = 0;
 }
 
-/* Returns where the number follows a name of Spring Boot at `at`, or NULL. */
+/* If one of Spring Boot's names starts at `at`, returns the position of the version number after
+ * it. Otherwise returns NULL. */
 static const char *find_version_after_boot_name(struct version_search *search, const char *at)
 {
     char letters[64], reference[VARIABLE_BYTES] = "";
@@ -74,7 +75,8 @@ static const char *find_version_after_boot_name(struct version_search *search, c
     return NULL;
 }
 
-/* Returns where the number follows a definition of the variable at `at`, or NULL. */
+/* If a definition of the variable starts at `at`, returns the position of its version number.
+ * Otherwise returns NULL. */
 static const char *find_version_in_variable(const char *at, const char *name)
 {
     if (strncmp(at, name, strlen(name)) != 0 || is_name_char(at[strlen(name)]))

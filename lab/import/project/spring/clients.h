@@ -6,11 +6,12 @@
 
 #include "lab/import/project/spring/runtime.h"
 
-/* Adds the settings of the client with which the service reaches the backend at index `place`.
- * It does nothing if `place` is -1 or the service is not a Spring app. */
+/* Adds the settings of the client with which the service reaches the backend. Does nothing if
+ * `backend_index` is -1 or the service is not a Spring app. */
 void spring_client_take(struct compose *compose, const struct compose_service *service,
                         struct given *given, int place);
-/* Does the same for each backend of calls=.  With open-in-view, it also reorders `places`. */
+/* Does the same for each backend of calls=. With open-in-view, it also reorders
+ * `backend_indexes`. */
 void spring_calls_take(struct compose *compose, const struct compose_service *service,
                        struct given *given, uint32_t *places, uint32_t count);
 /* Adds a server's producer settings, or a worker's listener settings.  Error handling matters only

@@ -134,7 +134,8 @@ static void imports_follow(struct compose *compose, struct spring *spring, uint3
 {
     struct properties *properties = &spring->properties;
     for (uint32_t i = first_row, end = properties->count; i < end; i++) {
-        const struct property row = properties->rows[i]; /* Loading a file moves the rows. */
+        /* A copy, because loading a file reallocates the array. */
+        const struct property row = properties->rows[i];
         const struct property_document *document = &properties->documents[row.document];
         char value[PROPERTY_VALUE_BYTES], location[256];
         if (!import_has_word(row.key, "springconfigimport|springredisredissonfile") ||

@@ -14,7 +14,8 @@ void config_outside_find(struct compose *compose, struct compose_service *servic
 
 void config_file_load(struct compose *compose, struct spring *spring, const char *path,
                       enum property_rank rank);
-/* The class loader returns only the first resource of a name, and the app's own come first. */
+/* Returns the path of a classpath resource, or NULL. The class loader returns only the first
+ * resource with a given name, and the app's own resources come first. */
 const char *config_resource_find(const struct compose *compose, const struct spring *spring,
                                  const char *name);
 /* Makes every property unknown.  `format` has one %s, and only the first reason is kept. */

@@ -1,4 +1,4 @@
-/* Finds signs of configuration that the repository does not have.  See config_files.h. */
+/* Finds signs of configuration that is stored outside the repository. See config_files.h. */
 #include <fnmatch.h>
 
 #include "lab/base/files/alloc.h"
@@ -20,8 +20,9 @@ static bool is_served_too(const struct spring *spring, const char *name)
                : !is_own;
 }
 
-/* A config server in the same project keeps a file under the name of each of its clients.  Returns
- * true if there is one.  A shared or profile-specific file beside it is not read. */
+/* Loads the app's file from a config server in the same project, which keeps one file under the
+ * name of each client. Returns true if there is one. A shared or profile-specific file in the
+ * same folder is not read. */
 static bool served_files_load(struct compose *compose, struct spring *spring)
 {
     const struct project *project = compose->modules->project;

@@ -11,7 +11,9 @@
 
 enum mark_type {
     ANYWHERE,
-    USED,   /* Declaring the bean does not show that anything uses it. */
+    /* Ignored in configuration classes, because declaring the bean does not show that anything
+     * uses it. */
+    USED,
     MANAGED /* Spring Boot injects this builder. */
 };
 
@@ -73,7 +75,7 @@ static const struct {
     {"setTransactionIdPrefix( TRANSACTIONAL_ID_CONFIG", FEATURE_KAFKA_TRANSACTED, ANYWHERE},
     {"ChannelTransacted", FEATURE_RABBIT_TRANSACTED, ANYWHERE}};
 
-/* Returns the new row, or NULL if `at` is NULL. */
+/* Returns the new mention, or NULL if `at` is NULL. */
 static struct mention *mention_add(struct mentions *mentions, const struct source_file *file,
                                    enum spring_feature feature, const char *at)
 {

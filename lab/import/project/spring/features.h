@@ -25,13 +25,13 @@ enum spring_feature {
     FEATURE_REDISSON_TIMEOUT,
     FEATURE_REDISSON_RETRIES,
     FEATURE_REDIS_HASH,
-    FEATURE_OWN_LETTUCE, /* Its own connection factory replaces Spring Boot's. */
+    FEATURE_OWN_LETTUCE, /* The app's own connection factory replaces Spring Boot's. */
     FEATURE_OWN_JEDIS,
     FEATURE_SENTINEL, /* The code configures a client for Redis Sentinel. */
     FEATURE_READ_FROM,
     FEATURE_PERIODIC_REFRESH,
     FEATURE_ADAPTIVE_REFRESH,
-    FEATURE_KEEPALIVE, /* It sets keepalive in Lettuce's SocketOptions. */
+    FEATURE_KEEPALIVE, /* The code sets keepalive in Lettuce's SocketOptions. */
     FEATURE_READ_MODE,
     FEATURE_ROW_LOCK,
     FEATURE_OWN_REDISSON,
@@ -42,7 +42,7 @@ enum spring_feature {
     FEATURE_ASYNC,
     FEATURE_SQL,
     FEATURE_MONGO,
-    FEATURE_WEB,         /* It has a controller or another kind of endpoint. */
+    FEATURE_WEB,         /* The code has a controller or another kind of endpoint. */
     FEATURE_ANY_TIMEOUT, /* Some file sets a timeout that an HTTP client could have. */
     FEATURE_FEIGN_OPTIONS,
     FEATURE_TIME_LIMITER,
@@ -53,12 +53,12 @@ enum spring_feature {
     FEATURE_HTTP_UNTRACED, /* A class has an HTTP client, but the index has no call to it. */
     FEATURE_REDIS_UNTRACED,
     FEATURE_REDIS_DATA,       /* Redis holds something other than Spring's cache. */
-    FEATURE_LAZY_CONNECTION,  /* A transaction takes its connection only at its first query. */
+    FEATURE_LAZY_CONNECTION,  /* A transaction acquires its connection only at its first query. */
     FEATURE_KAFKA_TRANSACTED, /* Sends wait for the database's commit. */
     FEATURE_RABBIT_TRANSACTED,
     FEATURE_STOMP,
     FEATURE_STOMP_INBOUND, /* The code configures the channel of incoming messages. */
-    FEATURE_OWN_POOL,      /* It sizes some thread pool. */
+    FEATURE_OWN_POOL,      /* The code sizes a thread pool. */
     FEATURES
 };
 

@@ -266,7 +266,8 @@ static enum http_client declared_client(const struct compose_service *service)
 struct target_calls {
     struct compose *compose;
     const struct compose_service *service, *used;
-    const struct source_call *last; /* The search stops here, because each call takes a while. */
+    /* The search stops here, because examining each call is slow. */
+    const struct source_call *last;
     bool is_named;                  /* A Feign client names the target, so only its calls count. */
 };
 
@@ -320,7 +321,8 @@ static void calls_cite(const struct target_calls *calls, const struct source_cal
     }
 }
 
-/* Nothing shows which call goes to the target, which matters unless all calls are alike. */
+/* Marks the calls to the target as unidentified, unless all calls have the same kind of timeout
+ * and there is no other HTTP target. */
 static void ambiguity_check(const struct target_calls *calls, const struct source_call *main_call,
                             struct source_line source)
 {

@@ -29,7 +29,7 @@ static bool starts_java(const struct compose_service *service)
            (after_java(service->image_command) && !strstr(service->command, ".sh "));
 }
 
-/* The words after the jar go to the application, even if they look like options of the JVM. */
+/* The arguments after the jar go to the application, even if they look like JVM options. */
 static void words_add(struct variables *options, const char *words, struct source_line source,
                       bool *is_after_jar)
 {

@@ -188,7 +188,8 @@ static struct spring_module *module_find(const struct compose *compose,
                : NULL;
 }
 
-/* Marks the servers that may run a module which has no service.  Returns whether there is one. */
+/* Marks the servers that may run a module that was matched to no service. Returns true if any
+ * server was marked. */
 static bool unmatched_mark(struct compose *compose)
 {
     bool has_spare_module = false, any = false;
@@ -254,7 +255,8 @@ static void app_add(struct compose *compose, struct spring_module *module)
         spring_load(compose, service, module);
 }
 
-/* Old versions and samples stay in a repository beside the app that is really deployed. */
+/* Old versions and samples often remain in a repository next to the app that is actually
+ * deployed. */
 static bool is_leftover(const struct spring_modules *modules, const struct spring_module *module)
 {
     static const char words[] = "legacy|old|deprecated|sample|samples|example|examples|mock";

@@ -47,7 +47,7 @@ static char *build_read(const struct project *project, const char *folder)
     return text;
 }
 
-/* Appends the blocks of an outer Gradle file that configure this module. */
+/* Appends the blocks of a parent Gradle file that configure this module. */
 static void outer_blocks_write(FILE *to, const char *outer, const char *name)
 {
     char single_quoted[80], double_quoted[80];
@@ -93,7 +93,7 @@ static void conventions_write(FILE *to, const struct project *project, const cha
     }
 }
 
-/* The root's build file also has the blocks that configure other modules. */
+/* Blanks out the blocks of a root build file that configure other modules. */
 static void other_blocks_blank(char *build)
 {
     for (char *at = build; (at = strstr(at, "\nproject(")) != NULL;) {

@@ -398,7 +398,8 @@ static void resolve(const struct properties *properties, const char *at, const c
         }
         const struct property *found =
             find(properties, at + 2, (size_t)((colon ? colon : close) - at - 2));
-        /* `url: ${URL}` finds itself under relaxed binding, and an empty variable was never set. */
+        /* Under relaxed binding, `url: ${URL}` would refer to itself. An empty variable counts
+         * as unset. */
         if (found && found->value[0] &&
             (at < found->value || at >= found->value + strlen(found->value)))
             resolve(properties, found->value, found->value + strlen(found->value), lookups, to);

@@ -1,6 +1,6 @@
 /*
- * A Spring Boot application's properties, as its "Externalized Configuration" defines them: several
- * files and documents, profiles, relaxed binding and ${placeholders}.
+ * Represents a Spring Boot application's properties as its "Externalized Configuration" defines
+ * them: several files and documents, profiles, relaxed binding and ${placeholders}.
  */
 #ifndef LAB_IMPORT_PROJECT_SPRING_PROPERTIES_H
 #define LAB_IMPORT_PROJECT_SPRING_PROPERTIES_H
@@ -54,7 +54,7 @@ struct properties {
  * import_report_error. */
 void properties_load(struct properties *properties, struct import *import, const char *name,
                      struct source_line start, const char *text, enum property_rank rank);
-/* Starts a document, to which properties_add then adds. */
+/* Starts a new document. Later calls to properties_add append to it. */
 void properties_begin(struct properties *properties, const char *file_profile,
                       enum property_rank rank);
 void properties_add(struct properties *properties, const char *name, const char *value,
@@ -65,7 +65,7 @@ void properties_activate(struct properties *properties, const char *profiles);
 void properties_select(struct properties *properties);
 bool properties_is_active(const struct properties *properties,
                           const struct property_document *document);
-/* Returns true if a condition such as that of @Profile holds. An empty condition always holds. */
+/* Evaluates a profile condition, such as that of @Profile. An empty condition always matches. */
 bool properties_condition_holds(const struct properties *properties, const char *condition);
 /* Ranks the documents from `first` on just above the document that imports them. */
 void properties_nest(struct properties *properties, uint32_t first, uint32_t importer);

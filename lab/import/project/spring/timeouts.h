@@ -4,7 +4,8 @@
 
 #include "lab/import/project/spring/runtime.h"
 
-/* Returns the timeout of the service's calls to `used`, or 0 if the files do not show it. */
+/* Returns the timeout of the service's calls to `target_service`, or 0 if the files do not show
+ * it. */
 uint64_t runtime_timeout_ns(struct compose *compose, const struct compose_service *service,
                             const struct compose_service *used);
 /* Returns the timeout of the first of these properties that has one, or 0. */

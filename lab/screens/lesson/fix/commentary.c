@@ -4,7 +4,7 @@
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 
-#define FEW_CASES 3 /* The most scenarios that can be named in one sentence. */
+#define FEW_CASES 3 /* The maximum number of scenarios that one sentence names. */
 
 struct subject {
     const struct model *model;

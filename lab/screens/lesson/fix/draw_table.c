@@ -1,4 +1,7 @@
-/* Draws the Fix table: each row's mark, option, `real` line, first goal and cost. */
+/*
+ * Draws the Fix table: each row's mark, option, config or code (its `real` line), first goal and
+ * cost.
+ */
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/tui/ui/diagram.h"
 #include "lab/tui/ui/table.h"
@@ -37,7 +40,7 @@ static int cost_column(const struct fix_table *table, const struct trial *trial)
     return failing;
 }
 
-/* Formats a column's value, in red if it misses its goal. If `named` is set, the column's
+/* Formats a column's value, in red if it misses its goal. If `with_heading` is set, the column's
  * heading precedes the value. */
 static struct label format_fix_figure(const struct model *model, const struct trial *trial,
                                       int index, bool named)
@@ -122,7 +125,7 @@ static int spare_columns(const struct table_widths *widths, int columns)
            goal_columns(widths) - (widths->cost ? widths->cost + 3 : 0);
 }
 
-/* If the table is too wide, the layout drops the `real` column, then the bar, and then truncates
+/* If the table is too wide, the layout drops the config column, then the bar, and then truncates
  * the labels. */
 struct table_layout fix_table_layout(const struct model *model, const struct canvas *canvas,
                                      int columns)
@@ -146,7 +149,7 @@ struct table_layout fix_table_layout(const struct model *model, const struct can
     int padding = ui_max(0, ui_min(spare, OPTION_COLUMNS + 1 - widths.option));
     layout.real = widths.real ? layout.option + widths.option + padding + 2 : 0;
     layout.figure_end = columns - (widths.cost ? widths.cost + 3 : 1);
-    /* Without a `real` column, the figures stay near their labels. */
+    /* Without a config column, the values stay near their labels. */
     if (!widths.real)
         layout.figure_end -= ui_max(0, spare - padding - OPTION_COLUMNS / 2);
     layout.cost = widths.cost ? layout.figure_end + 3 : 0;
@@ -204,7 +207,7 @@ static enum style option_style(const struct fix *fix, uint32_t index)
     return index == 0 || (fix->combining && !is_option) ? STYLE_MUTED : STYLE_TEXT;
 }
 
-/* On a phone, a row shows one figure. If space is short, the figure's heading is dropped before
+/* On a phone, a row shows one value. If space is short, the value's heading is dropped before
  * the label is truncated. */
 static void phone_row_draw(const struct model *model, struct canvas *canvas, struct rect line,
                            const struct table_layout *layout, uint32_t index)

@@ -54,7 +54,7 @@ static inline uint64_t fix_hash(uint64_t hash, const char *text)
 
 struct next_move {
     enum { MOVE_RUN, MOVE_SKIP_AHEAD, MOVE_COMBINE, MOVE_RUN_COMBINATION, MOVE_CONTINUE } kind;
-    uint32_t row; /* For MOVE_RUN. */
+    uint32_t row; /* For NEXT_RUN. */
 };
 struct next_move fix_next_move(const struct model *model);
 
@@ -119,25 +119,27 @@ struct label {
 };
 
 struct label fix_value(const struct value *value, enum language language);
-/* The value of a cell, without a style. */
+/* Formats the value of a cell, without a style. */
 struct label fix_cell(const struct fix_column *column, const struct trial *trial,
                       const struct measurement *measurement, enum language language);
-/* A goal of no pages in several cases shows how many of them paged, not how many passed. */
+/* Returns true if the goal is that nobody is paged. With several scenarios, its cell then shows
+ * how many of them paged, not how many passed. */
 bool fix_counts_false_alarms(const struct fix_column *column);
 enum style fix_cell_style(const struct fix_column *column, const struct trial *trial,
                           const struct measurement *measurement);
 struct label fix_heading(const struct model *model, const struct fix_column *column);
 /* Formats what a goal requires, such as "under 5 ms". The result is empty for a cost column. */
 struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index);
-/* Return a change's label ("Circuit breaker") and its short name ("option 1" or "1 + 3"). */
+/* These return a change's label ("Circuit breaker") and its short name ("option 1" or "1 + 3"). */
 struct label fix_label(const struct model *model, const struct change *change);
 struct label fix_short_name(const struct model *model, const struct change *change);
 /* Lists in full the changes that a label abbreviates: "Changes: Circuit breaker + set shop
  * queue=5". */
 struct label fix_change_list(const struct model *model, const struct change *change);
-/* The `real` line of an option or of "No change", or else "". */
+/* Returns the `real` line of an option or of "No change", or else "". */
 const char *fix_real(const struct model *model, const struct change *change);
-/* The number that a cell shows and the one that its goal requires, in the same unit. */
+/* These return the number that a cell shows and the one that its goal requires, in the same
+ * unit. */
 int64_t fix_amount(const struct fix_column *column, const struct measurement *measurement);
 int64_t fix_goal_amount(const struct fix_column *column, const struct measurement *measurement);
 struct label fix_capitals(const char *text);

@@ -59,8 +59,8 @@ static void set_pace(struct model *model)
     slow_pace(&model->drive, &pace, session_now(model->session));
 }
 
-/* The picture has room for two cases. If there are more, it focuses on the case that the table
- * shows. */
+/* The picture has room for two scenarios. If there are more, it focuses on the one that the
+ * table shows. */
 static void focus_on_shown_case(struct model *model)
 {
     const struct trial *trial = fix_selected(model);

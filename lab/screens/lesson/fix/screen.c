@@ -1,4 +1,4 @@
-/* The screen of the Fix step and its keys. */
+/* Implements the screen of the Fix step and its keys. */
 #include <stdlib.h>
 #include <string.h>
 

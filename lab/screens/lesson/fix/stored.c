@@ -222,7 +222,7 @@ static void restore_record(const struct model *model, const char *record)
     }
 }
 
-/* Restores the latest own fix that passed, or else the latest one that was tried. */
+/* Restores the learner's latest fix that passed, or else the latest one that was tried. */
 static void restore_own_fix(const struct model *model)
 {
     struct saved_result *results = xcalloc(OWN_FIXES_READ, sizeof *results);

@@ -129,8 +129,8 @@ static bool is_same_scenario(const char *one, const char *other)
     }
 }
 
-/* If Fix reruns a scenario that the learner has watched, it freezes where Watch did, so that both
- * steps show the same figures. */
+/* If Fix reruns a scenario that the learner has watched, it freezes where Watch did, so that
+ * both steps show the same numbers. */
 static uint64_t authored_moment(const struct lesson *lesson, const char *script)
 {
     const struct lesson_text *text = &lesson->text[LANGUAGE_EN];

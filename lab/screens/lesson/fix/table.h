@@ -1,5 +1,5 @@
 /*
- * The comparison table of the Fix step, without any drawing.
+ * Declares the comparison table of the Fix step, without any drawing.
  *
  * Each row is a trial: the lesson's scenario, run from 0 s in its own session with the row's
  * commands. The columns are the lesson's goals and costs (its `price` lines). The table copies what
@@ -32,7 +32,7 @@ struct change {
 };
 
 struct fix_column {
-    uint32_t block; /* The index of its goal or cost among the blocks of Vary. */
+    uint32_t block; /* The index of its goal or cost among the blocks of the Fix step. */
     struct metric_name metric;
     char *condition;  /* The goal's source text, or NULL for a cost. */
     struct goal goal; /* The parsed condition. */
@@ -79,7 +79,7 @@ struct trial {
     uint32_t searched, search_total;
     char spofs[256];
     struct value places[FIX_MAX_PLACES];
-    uint32_t known_places; /* One bit for each entry of `places` that has a value. */
+    uint32_t known_places; /* One bit for each entry of `placeholder_values` that has a value. */
 };
 
 struct fix_table {
@@ -136,8 +136,8 @@ static inline bool trial_has_result(const struct trial *trial)
 
 /* --- Running (trial.c) ------------------------------------------------------------------------ */
 
-/* Queues an untried row.  If it `plays`, it advances from just before the fault to the worst moment
- * only as fast as table_pass_time() allows. */
+/* Queues an untried row. If `is_playing` is set, the row advances from just before the fault to
+ * the worst moment only as fast as table_pass_time() allows. */
 void table_queue(struct fix_table *table, uint32_t row, bool plays);
 void table_pass_time(struct fix_table *table, uint64_t elapsed_ns);
 /* Does a few milliseconds of work, and returns false if no row can advance now. */

@@ -4,7 +4,8 @@
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 
-/* Fills `prose` with the paragraphs of Vary, and returns the length of their first sentence. */
+/* Fills `prose` with the paragraphs of the Fix step, and returns the length of their first
+ * sentence. */
 static size_t format_task_prose(char prose[PROSE_BYTES], const struct model *model)
 {
     char written[PROSE_BYTES] = "";

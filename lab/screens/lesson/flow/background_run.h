@@ -7,7 +7,7 @@
 /* Receives the session in its final state, or NULL if there was none or Esc stopped the run. */
 typedef void background_run_then(struct model *model, struct session *session);
 
-/* Takes ownership of a built session, runs it, calls `then` and closes it. `metric` names the
+/* Takes ownership of a built session, runs it, calls `on_done` and closes it. `metric` names the
  * metric that the caller will read; a spof.* metric also starts the search for single points of
  * failure. `session` and `metric` may be NULL. */
 void background_run_start(struct model *model, struct session *session, const char *metric,

@@ -1,4 +1,7 @@
-/* A review asks one question of a finished lesson again, with other numbers and another seed. */
+/*
+ * Declares reviews. A review asks one question of a finished lesson again, with other numbers and
+ * another seed.
+ */
 #ifndef LAB_SCREENS_LESSON_FLOW_REVIEW_H
 #define LAB_SCREENS_LESSON_FLOW_REVIEW_H
 

@@ -14,8 +14,8 @@ struct scheduled_event {
     uint64_t time_ns;
     uint64_t duration_ns; /* From `for 12s` or `after 2s`; 0 if the command has neither. */
     char verb[24], target[NAME_BYTES];
-    char rest[64];     /* The words after the target. */
-    char argument[64]; /* The first of those words. */
+    char rest[64];     /* The arguments after the target. */
+    char argument[64];
     bool recovers;     /* The command ends a fault, by its verb or by a neutral amount. */
 };
 
@@ -33,8 +33,8 @@ void schedule_read(struct schedule *schedule, struct session *session,
 struct scheduled_event event_of_command(const struct command *command, uint64_t time_ns);
 
 enum event_kind event_kind(const struct scheduled_event *event);
-/* Append the event's label ("Power cut") and its description in the past tense ("redis-1 lost
- * power"). */
+/* These append the event's label ("Power cut") and its description in the past tense ("redis-1
+ * lost power"). */
 void event_label_add(struct text *to, const struct scheduled_event *event, enum language language);
 void event_past_add(struct text *to, const struct scheduled_event *event, enum language language);
 const char *event_button(const struct scheduled_event *event, enum language language);

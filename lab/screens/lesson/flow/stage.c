@@ -1,4 +1,4 @@
-/* Adds a lesson's picture, questions and compared cases to the stage. */
+/* Adds a lesson's picture, questions and compared scenarios to the frame context. */
 #include <string.h>
 
 #include "lab/app/model/variants.h"
@@ -12,7 +12,7 @@ static struct asked asked_at(const struct model *model, uint32_t index)
     return (struct asked){.question = flow_question_at(model, index), .at = index};
 }
 
-/* Returns the case that "rdb:orders.acked_lost" names, or -1. */
+/* Returns the side whose scenario a metric such as "rdb:orders.acked_lost" names, or -1. */
 static int named_side(const struct frame_context *frame, const struct question *question)
 {
     const struct metric_name metric = flow_tally_metric(question);
@@ -29,7 +29,8 @@ unsigned flow_side(const struct frame_context *stage, const struct question *que
     return stage->sides > 1 && stage->asks[1].question == question;
 }
 
-/* The act's first question is about the case that it names, and its second about the other. */
+/* The act's first question is about the scenario that it names, and its second question is about
+ * the other scenario. */
 static void assign_questions(struct frame_context *frame)
 {
     const struct model *model = frame->model;
@@ -42,7 +43,7 @@ static void assign_questions(struct frame_context *frame)
             frame->asks[!on_right] = asked_at(model, i);
 }
 
-/* Fix has a column for each of more than two cases, so its picture shows only one. */
+/* Fix has a column for each of more than two scenarios, so its picture shows only one. */
 static bool compares_cases(const struct model *model)
 {
     return flow_of(model)->step != STEP_VARY ||
@@ -59,7 +60,7 @@ static const char *label_of(const struct model *model, const char *name)
     return NULL;
 }
 
-/* Returns whether the facts, the question or one of its choices mentions the name of a case. */
+/* Returns whether the facts, the question or one of its choices mentions the name of a scenario. */
 static bool mentions(const struct model *model, const struct question *question, const char *name)
 {
     enum lesson_step step = flow_of(model)->mode == FLOW_REVIEW ? STEP_REVIEW : STEP_PREDICT;
@@ -72,7 +73,7 @@ static bool mentions(const struct model *model, const struct question *question,
     return strcasestr(words, name) != NULL;
 }
 
-/* A second case would announce that the first one fails, and its name would say how to prevent
+/* A second scenario would reveal that the first one fails, and its name would say how to prevent
  * that. Guess therefore shows both only if the question itself compares them. */
 static void keep_asked_case(struct frame_context *frame)
 {

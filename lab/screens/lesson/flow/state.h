@@ -1,6 +1,6 @@
 /*
- * The state of the open lesson or review. The Fix step, the Why step and meetings keep their own
- * state.
+ * Defines the state of the open lesson or review. The Fix step, the Why step and meetings keep
+ * their own state.
  */
 #ifndef LAB_SCREENS_LESSON_FLOW_STATE_H
 #define LAB_SCREENS_LESSON_FLOW_STATE_H
@@ -31,7 +31,7 @@ struct page_header;
 
 /* The hooks through which a meeting takes part in the flow. Every member may be NULL. */
 struct flow_group {
-    void (*joined)(struct model *model); /* Sets flow.people, flow.names and flow.act. */
+    void (*joined)(struct model *model); /* Sets flow.participant_count, flow.names and flow.act. */
     /* Loads this meeting's attempt into flow.attempt, and returns false if it is a new one.
      * Without this hook nothing is saved, as for a guest. */
     bool (*find_attempt)(struct model *model);

@@ -122,7 +122,8 @@ struct tally flow_tally(struct frame_context *stage, uint32_t index)
     struct tally tally = {.words = ""};
     if (stage->open)
         return tally;
-    /* A choice about the second case is counted like the number that was asked of the first. */
+    /* A multiple-choice question about the second scenario shows the same counter as the numeric
+     * question about the first. */
     const struct question *counted =
         question->answer[0] || question->counter[0] || stage->sides == 1 ? question
                                                                          : stage->now.question;

@@ -38,7 +38,7 @@ void flow_find_fault(struct model *model)
 
 /* --- The worst moment ------------------------------------------------------------------------- */
 
-/* With two cases, the worst moment is that of the case which the question is about. */
+/* With two scenarios, the worst moment is that of the scenario which the question is about. */
 static const struct look *asked_look(const struct model *model)
 {
     const char *metric = flow_question_count(model)

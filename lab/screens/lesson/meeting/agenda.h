@@ -1,4 +1,4 @@
-/* The screen on which a meeting is planned or resumed. */
+/* Declares the screen on which a meeting is planned or resumed. */
 #ifndef LAB_SCREENS_LESSON_MEETING_AGENDA_H
 #define LAB_SCREENS_LESSON_MEETING_AGENDA_H
 

@@ -1,4 +1,4 @@
-/* Reads guesses, takeaways and names from the call's chat. */
+/* Reads guesses, takeaways and names from the pasted chat of the meeting. */
 #include "lab/screens/lesson/meeting/chat.h"
 
 #include <stdio.h>
@@ -120,7 +120,7 @@ static enum chat_match match_all_or_none(const struct question *question, struct
     return CHAT_MATCH;
 }
 
-/* Writes what goes into the person's field to said->value. */
+/* Determines the value for the person's input field, and stores it in the message. */
 static enum chat_match find_guess(const struct model *model, struct chat_said *said)
 {
     const struct flow *flow = flow_of(model);

@@ -1,4 +1,7 @@
-/* The meeting's clock. It never interrupts a step; it only shows that the meeting runs late. */
+/*
+ * Implements the meeting's clock. It never interrupts a step; it only shows that the meeting runs
+ * late.
+ */
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #include "lab/app/view/page.h"

@@ -1,6 +1,7 @@
 /*
- * A group guesses in two rounds. In the first, each guess is locked and stored as it is entered.
- * After a discussion, the same fields can be edited until the group starts the run.
+ * Declares the two rounds in which a group guesses. In the first, each guess is submitted and
+ * stored as it is entered. After a discussion, the same fields can be edited until the group starts
+ * the run.
  */
 #ifndef LAB_SCREENS_LESSON_MEETING_GUESS_ROUNDS_H
 #define LAB_SCREENS_LESSON_MEETING_GUESS_ROUNDS_H
@@ -15,14 +16,14 @@ struct field *rounds_field(struct model *model); /* Returns the field of the foc
 bool rounds_read(const struct model *model, uint32_t person, int64_t *number);
 /* Returns whether the first guesses are further apart than the question's tolerance. */
 bool rounds_differ(const struct model *model);
-/* Returns the next person who has no first guess yet, or flow.people. */
+/* Returns the next person who has no first guess yet, or the number of participants. */
 uint32_t rounds_next_missing(const struct model *model);
 
 void rounds_open(struct model *model); /* Begins or resumes the current question. */
 void rounds_type(struct model *model, struct field *field, const struct key *key);
 void rounds_focus(struct model *model, int by);
 void rounds_enter(struct model *model);
-/* Sets a pasted guess, which must be valid. Call rounds_pasted() after the last guess. */
+/* Sets a pasted guess, which must be valid. Call rounds_finish_paste() after the last guess. */
 void rounds_paste(struct model *model, uint32_t person, const char *words);
 void rounds_pasted(struct model *model);
 void rounds_keep(struct model *model); /* Stores the focused field before the screen is left. */

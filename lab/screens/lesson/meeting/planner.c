@@ -14,7 +14,8 @@
 
 #define CACHED_MATCHES 1024
 
-/* The preview of a paste reads every line again after each key, so the searches are remembered. */
+/* The preview of a paste reads every line again after each key, so the search results are
+ * cached. */
 struct match_cache {
     struct cached_match {
         uint64_t hash;
@@ -23,7 +24,8 @@ struct match_cache {
     struct found found;
 };
 
-/* Only an answer that outranks the lesson is a better end for the topic than the lesson's own. */
+/* The match names an answer only if that answer outranks the lesson. Otherwise the topic ends
+ * with the lesson's default question. */
 static struct planner_match pick_match(const struct model *model, const struct found *found)
 {
     struct planner_match match = {PLANNER_NO_LESSON, .is_not_simulated = found->is_not_simulated};

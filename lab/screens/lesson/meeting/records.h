@@ -27,7 +27,7 @@ void record_add_value(struct text *to, const struct model *model,
                       const struct question_record *record, int64_t number);
 /* Returns whether the guesses can be judged, which needs the answer and the tolerance. */
 bool record_is_judged(const struct model *model, const struct question_record *record);
-/* Returns one bit for each person who guessed right. */
+/* Returns one bit for each person who guessed correctly. */
 uint32_t record_right(const struct model *model, const struct question_record *record);
 /* Appends "B and C were right". */
 void record_add_verdict(struct text *to, const struct model *model,

@@ -70,7 +70,7 @@ static bool write_retro(struct model *model, const struct saved_meeting *saved,
     return false;
 }
 
-/* Returns true if the step has to wait, because it needs the figures of every table. */
+/* Returns true if the step has to wait, because it needs the values of every table. */
 static bool wait_for_tables(struct model *model, void (*step)(struct model *))
 {
     if (!pending_tables_exist(model))

@@ -14,8 +14,8 @@
 
 static const struct screen takeaway_field;
 
-/* Returns the first person from `person` on who has no takeaway, or flow.people if there is
- * none. */
+/* Returns the first person from `person` on who has no takeaway, or the number of participants
+ * if there is none. */
 static uint32_t next_missing(const struct model *model, uint32_t person)
 {
     while (person < flow_of(model)->people && meeting_of(model)->takeaways[person][0])

@@ -1,4 +1,4 @@
-/* Declarations shared by the files that play a lesson in --plain. */
+/* Declares the functions shared by the files that play a lesson in --plain. */
 #ifndef LAB_SCREENS_LESSON_PLAIN_LINES_H
 #define LAB_SCREENS_LESSON_PLAIN_LINES_H
 

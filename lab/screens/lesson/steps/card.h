@@ -1,4 +1,7 @@
-/* The card of Guess and Watch: lines of text, a control, the guess bar and two buttons. */
+/*
+ * Declares the card of Guess and Watch, which has lines of text, a control, the guess bar and two
+ * buttons.
+ */
 #ifndef LAB_SCREENS_LESSON_STEPS_CARD_H
 #define LAB_SCREENS_LESSON_STEPS_CARD_H
 
@@ -56,7 +59,7 @@ const char *question_tolerance(struct frame_context *stage,
 const char *question_unit(const struct model *model, uint32_t index); /* For example, "orders". */
 const char *question_value(struct frame_context *stage, uint32_t index, int64_t number);
 /* The result screen shows the worst moment, at which the count may not be final yet. Returns a
- * note that says so, or NULL if `now` already equals the answer. */
+ * note that says so, or NULL if `current` already equals the answer. */
 const char *question_final_note(const struct model *model, uint32_t index, const struct tally *now);
 /* Prepares the card of the current question on Guess: the facts, the question, an open hint, a
  * group's bar and the button. The caller adds a field for a number. */
@@ -67,7 +70,7 @@ void question_bar(struct frame_context *stage, uint32_t index, struct card *card
  * once it is known, the answer. */
 void question_list(struct frame_context *stage, const struct canvas *canvas, uint32_t index,
                    struct card *card);
-/* Reads a person's locked guess or, while the question is open, what they have typed. */
+/* Reads a person's submitted guess or, while the question is open, what they have typed. */
 bool question_guess(const struct model *model, uint32_t index, uint32_t person, int64_t *number);
 /* Returns a field's text as it is echoed: "40k" and "40000" become "40,000". */
 const char *question_echo(struct frame_context *stage, uint32_t index, const struct field *field);

@@ -1,4 +1,7 @@
-/* The Explore step of a lesson. lab/app/explore does the work, and the flow opens it. */
+/*
+ * Defines the screen of a lesson's Explore step. lab/app/explore does the work, and the flow opens
+ * it.
+ */
 #include "lab/app/explore/explore.h"
 
 #include "lab/screens/lesson/steps/screen.h"

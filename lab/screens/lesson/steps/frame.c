@@ -1,4 +1,4 @@
-/* Divides the screen of Guess and Watch into its parts, and draws all but the card. */
+/* Divides the screen of Guess and Watch into its sections, and draws all but the card. */
 #include "lab/screens/lesson/steps/frame.h"
 
 #include <string.h>
@@ -84,7 +84,7 @@ static int picture_rows(const struct canvas *canvas)
     return ui_min(ui_max(rows, 4), MAX_PICTURE_ROWS);
 }
 
-/* A picture may compare more cases than the stage has sides. */
+/* A picture may compare more scenarios than the frame context has sides. */
 static unsigned case_count(const struct frame_context *stage)
 {
     return stage->sides > 1 && session_variants(stage->model->session) == STATUS_BAR_CASES
@@ -98,7 +98,7 @@ static void compute_wanted_rows(int rows[PART_COUNT], struct frame_context *stag
     const struct lessons_state *state = lessons_of(stage->model);
     bool large = canvas->large, guessing = state->flow.step == STEP_PREDICT;
     /* The picture of keys is about a single command, which the status bar does not count. The
-     * result has the figures of the whole run, which those of one moment would contradict. */
+     * result shows the values of the whole run, which those of one moment would contradict. */
     bool has_status = !guessing && !flow_at_result(stage->model) && !state->present &&
                       stage->picture != &picture_keys;
     int caption = ui_paragraph_rows(columns, frame->caption);

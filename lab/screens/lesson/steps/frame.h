@@ -1,5 +1,7 @@
-/* The frame of Guess, Watch and the result: header, caption, picture, timeline, a card and the
- * status bar. */
+/*
+ * Declares the frame of Guess, Watch and the result: header, caption, picture, timeline, a card and
+ * the status bar.
+ */
 #ifndef LAB_SCREENS_LESSON_STEPS_FRAME_H
 #define LAB_SCREENS_LESSON_STEPS_FRAME_H
 
@@ -30,7 +32,8 @@ void frame_scroll(struct model *model, int by); /* PgDn and PgUp. */
 int frame_card_columns(const struct canvas *canvas);
 int frame_max_card_rows(const struct canvas *canvas);
 
-/* Return lesson prose with its {placeholders} filled in. The strings last as long as the stage. */
+/* These return lesson prose with its {placeholders} filled in. The strings last as long as the
+ * frame context. */
 const char *frame_prose(struct frame_context *stage, const char *words);
 const char *frame_facts(struct frame_context *stage); /* The caption of Guess. */
 

@@ -16,7 +16,8 @@ struct pager {
 
 struct paragraph_style {
     enum style style;
-    const char *prefix; /* Drawn before the first line, or before every line if `repeats` is set. */
+    /* Drawn before the first line, or before every line if `repeats_prefix` is set. */
+    const char *prefix;
     bool repeats;
     bool close; /* Omit the blank line before the paragraph. */
 };

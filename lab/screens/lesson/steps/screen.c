@@ -1,4 +1,4 @@
-/* The header and the keys that all steps of a lesson share. */
+/* Implements the header and the keys that all steps of a lesson share. */
 #include "lab/screens/lesson/steps/screen.h"
 
 #include "lab/app/clock/drive.h"

@@ -1,4 +1,4 @@
-/* Declarations shared by the screens of a lesson's steps. */
+/* Declares what the screens of a lesson's steps share. */
 #ifndef LAB_SCREENS_LESSON_STEPS_SCREEN_H
 #define LAB_SCREENS_LESSON_STEPS_SCREEN_H
 

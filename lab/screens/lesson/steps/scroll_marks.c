@@ -1,4 +1,4 @@
-/* The scrollbar and the hint of a page that scrolls. */
+/* Draws the scrollbar and the hint of a page that scrolls. */
 #include "lab/screens/lesson/steps/scroll_marks.h"
 
 void scroll_marks_draw(const struct model *model, struct canvas *canvas, struct rect area,

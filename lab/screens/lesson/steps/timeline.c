@@ -44,8 +44,8 @@ static int add_authored_events(const struct model *model,
     return count;
 }
 
-/* If the compared cases have different faults at the same instant, the event is labelled with
- * the current question's fault. */
+/* If the compared scenarios have different faults at the same instant, the event is labelled
+ * with the current question's fault. */
 static int list_events(struct frame_context *frame, struct labelled_event events[SCHEDULE_EVENTS])
 {
     const struct model *model = frame->model;

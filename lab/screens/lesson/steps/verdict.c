@@ -186,8 +186,8 @@ static void judge_group(struct frame_context *frame, uint32_t index, const char 
     }
 }
 
-/* The result does not repeat the questions, so a question about one case is labelled with that
- * case's name. */
+/* The result does not repeat the questions, so a question about one scenario is labelled with
+ * that scenario's name. */
 static const char *question_prefix(struct frame_context *frame, uint32_t index)
 {
     for (unsigned side = 0; frame->sides > 1 && side < frame->sides; side++)

@@ -11,7 +11,7 @@ void verdict_lines(struct frame_context *frame, int columns, struct card *card);
 const char *verdict_tolerance(struct frame_context *frame, uint32_t index);
 /* Returns the number of questions that the current run answers. */
 uint32_t verdict_count(const struct model *model);
-/* While questions share a run, adds the guesses for those other than `shown`. */
+/* While questions share a run, adds the guesses for those other than `shown_index`. */
 void verdict_other_guesses(struct frame_context *frame, uint32_t shown, struct card *card);
 
 #endif

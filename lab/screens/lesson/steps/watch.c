@@ -54,7 +54,7 @@ static const char *result_note(struct frame_context *stage, uint32_t index, cons
                : NULL;
 }
 
-/* A question whose choices are the cases is not about one of them. */
+/* A question whose choices are the scenarios is not about one of them. */
 static const char *counted_case(const struct frame_context *stage, const struct question *question)
 {
     const char *name = stage->sides > 1 ? stage->cases[flow_side(stage, question)] : NULL;
@@ -111,7 +111,7 @@ static int digits_width(const struct canvas *canvas, const struct counter *count
     return width ? width + 2 + 2 * canvas->large : 0;
 }
 
-/* The label has priority, because it contains the unit. The note and the case name use the
+/* The label has priority, because it contains the unit. The note and the scenario name use the
  * remaining rows. */
 static void draw_counter(struct frame_context *stage, struct canvas *canvas, struct rect area,
                          const void *user)

@@ -1,4 +1,4 @@
-/* The screen of the Why step: its pages, buttons and keys. */
+/* Implements the screen of the Why step: its pages, buttons and keys. */
 #include "lab/screens/lesson/steps/why.h"
 
 #include "lab/app/input/keys.h"

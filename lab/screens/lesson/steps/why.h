@@ -1,4 +1,4 @@
-/* The Why step.  Its first page shows the cause, and the pages after it have the detail. */
+/* Declares the Why step. Its first page shows the cause, and the pages after it have the detail. */
 #ifndef LAB_SCREENS_LESSON_STEPS_WHY_H
 #define LAB_SCREENS_LESSON_STEPS_WHY_H
 
@@ -6,20 +6,20 @@
 #include "lab/course/lesson/annotations.h"
 #include "lab/screens/lesson/steps/pager.h"
 
-#define WHY_ALL_CASES 3U /* One bit for each side of the stage. */
+#define WHY_ALL_CASES 3U /* One bit for each side of the frame context. */
 
 /* The contents of the first page. A section with 0 rows is omitted. */
 struct why_page {
     struct frame_context *stage;
-    uint32_t part; /* The part of the Explain step to show. */
+    uint32_t part; /* The part of the Why step to show. */
     struct lesson_callout lines[LESSON_CALLOUTS];
     struct picture_callout callouts[LESSON_CALLOUTS];
     int callout_count;
-    unsigned cases;                      /* The sides that the callouts name, or WHY_ALL_CASES. */
+    unsigned cases;                      /* The sides that the callouts name, or WHY_ALL_SIDES. */
     const struct race_replay *collision; /* It replaces the picture, or is NULL. */
     const char *cause, *sentence, *concept;
     const struct annotation *chart;
-    struct rect picture; /* The room that the picture may use. */
+    struct rect picture; /* The area that the picture may use. */
     struct callout_layout drawn;
     int sentence_rows, chart_rows, concept_rows;
     int spare_rows;
@@ -31,7 +31,7 @@ struct rect why_header(const struct model *model, struct canvas *canvas);
 
 /* --- why_page.c ------------------------------------------------------------------------------- */
 
-/* Fills the stage and plans the first page for this area. */
+/* Fills the frame context and plans the first page for this area. */
 void why_page_plan(struct why_page *page, struct frame_context *frame, const struct model *model,
                    const struct canvas *canvas, struct rect area);
 /* Draws the first page, and returns the row below the last row used. */
@@ -47,7 +47,8 @@ int why_detail_lay_out(struct pager pager, const struct why_page *page);
 /* `line` is a `chart` line of the act.  NULL chooses a chart for a lesson that has no such lines.
  */
 bool why_has_chart(const struct frame_context *frame, const struct annotation *line);
-/* Draws the chart for each of the cases, on one scale.  `names_cases` adds their headings. */
+/* Draws the chart for each side in `side_mask`, on one scale. `shows_headings` adds their
+ * headings. */
 void why_chart_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
                     const struct annotation *line, unsigned cases, bool names_cases);
 

@@ -34,7 +34,8 @@ static int relevance(const struct question *question, const struct chart *chart)
     return 0;
 }
 
-/* If the author gave any part a chart, a part without one is assumed to omit it on purpose. */
+/* If the author gave any part of the explanation a chart, a part without one is assumed to omit
+ * it on purpose. */
 static bool names_any_chart(const struct lesson_text *text)
 {
     for (uint32_t part = 0; part < text->part_count[STEP_EXPLAIN]; part++)

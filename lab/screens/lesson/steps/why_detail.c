@@ -1,4 +1,7 @@
-/* The detail of Why: the full collision, the whole explanation, the other charts and `ask`. */
+/*
+ * Lays out the detail pages of the Why step: the full timeline of a race, the whole explanation,
+ * the other charts, and the `ask` question.
+ */
 #include "lab/screens/lesson/steps/why.h"
 
 #include "lab/screens/lesson/flow/flow.h"

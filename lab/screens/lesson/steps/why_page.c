@@ -1,4 +1,7 @@
-/* The first page of Why: the cause, the picture with its callouts, a chart and the concept. */
+/*
+ * Lays out and draws the first page of the Why step: the cause, the picture with its callouts, a
+ * chart and the concept.
+ */
 #include "lab/screens/lesson/steps/why.h"
 
 #include <string.h>
@@ -25,7 +28,7 @@ static const char *filled_sentence(struct frame_context *frame, struct sentence 
     return frame_context_print(frame, "%s", filled);
 }
 
-/* The stage holds the first two cases, so one of them may have to be replaced by the case that a
+/* The frame holds the first two cases, so one of them may have to be replaced by the case that a
  * callout names. */
 static unsigned show_case(struct frame_context *frame, const char *name, unsigned taken)
 {

@@ -21,7 +21,8 @@ struct values {
     uint32_t act;
     struct values_run original; /* The run with the lesson's own values. */
     bool original_known;
-    const struct metric *measured; /* The row of the metric that the runs measure, or NULL. */
+    /* The definition of the metric that the runs measure, or NULL. */
+    const struct metric *measured;
     struct values_run runs[VALUES_RUNS_MAX]; /* The newest is last. */
     uint32_t count, total;    /* The number of runs kept, and the number of runs made. */
     char pending[LINE_BYTES]; /* The line that is running. */
@@ -46,7 +47,7 @@ bool values_offered(const struct model *model);
 /* Reads the lesson's values, unless it has done so for this act.  On failure, the message says why.
  */
 bool values_begin(struct model *model);
-/* Returns whether values_begin() has succeeded in the open lesson, even if in an earlier act. */
+/* Returns whether values_load() has succeeded in the open lesson, even if in an earlier act. */
 bool values_begun(const struct model *model);
 struct own values_own(const struct model *model);
 /* Runs a line. Returns false after setting an error message, or if the run continues as a long

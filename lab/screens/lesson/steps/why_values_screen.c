@@ -1,4 +1,7 @@
-/* The screen that `e` opens in Why: a field for each setting, and the results of the runs. */
+/*
+ * Implements the screen that `e` opens in the Why step, which has a field for each setting and
+ * shows the results of the runs.
+ */
 #include "lab/screens/lesson/steps/why_values.h"
 
 #include <string.h>

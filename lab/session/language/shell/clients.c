@@ -20,8 +20,8 @@
 struct client {
     const char *kinds; /* The component kinds that speak the client's protocol. */
     uint16_t port;
-    /* Error templates. {0} is the address. {1} is the host in `unknown` and the reason in
-     * `failed`. */
+    /* Error templates. {0} is the address. {1} is the host in the first and the reason in the
+     * second. */
     const char *unknown, *failed;
     const char *address; /* printf format for the host and port. */
     const char *example;

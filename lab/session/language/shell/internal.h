@@ -1,4 +1,4 @@
-/* Types and functions shared by the files of the simulated shell. */
+/* Declares the types and functions that the files of the simulated shell share. */
 #ifndef LAB_SESSION_LANGUAGE_SHELL_INTERNAL_H
 #define LAB_SESSION_LANGUAGE_SHELL_INTERNAL_H
 

@@ -18,7 +18,7 @@ struct address {
 };
 
 struct script {
-    struct address from, to, old; /* `old` is the pattern that s replaces. */
+    struct address from, to, old; /* `search` is the pattern that s replaces. */
     char command, with[PATTERN_BYTES];
     bool all, prints; /* The g and p flags of s. */
 };

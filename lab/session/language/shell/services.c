@@ -54,7 +54,7 @@ static uint32_t unit_find(const struct job *job, const char *word, bool *many)
 }
 
 /* Like unit_find, but ends the job with an error on failure. If nothing matches, the message is
- * `missing`, with {0} replaced by the word and {1} by `with`. */
+ * `not_found_format`, with {0} replaced by the word and {1} by `argument`. */
 static uint32_t require_unit(struct job *job, const char *word, const char *missing,
                              const char *with)
 {

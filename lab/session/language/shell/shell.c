@@ -445,7 +445,7 @@ bool shell_complete(const struct shell *shell, const struct language_names *name
     const char *pipe = strrchr(line, '|');
     shell_split(&words, line);
     const char *name = command_word(&words, 0);
-    unsigned before = *last && words.count ? words.count - 1u : words.count; /* complete words */
+    unsigned before = *last && words.count ? words.count - 1u : words.count;
     if (pipe && pipe + 1 + strspn(pipe + 1, " ") == last) {
         list_offer(last, "grep head tail wc sort uniq cut awk sed", candidate, user);
         return true;

@@ -36,8 +36,8 @@ struct shell_filter {
 
 enum shell_end {
     SHELL_RUNS,   /* Execute `line`. */
-    SHELL_PRINTS, /* Print `said`, the program's whole output, after waits_ns. */
-    SHELL_REFUSES /* `said` explains what to type instead. */
+    SHELL_PRINTS, /* Print `output`, the program's whole output, after delay_ns. */
+    SHELL_REFUSES /* `output` explains what to type instead. */
 };
 
 struct shell {
@@ -45,16 +45,16 @@ struct shell {
     char host[NAME_BYTES];
     char directory[64]; /* The working directory on that host. "" means /root. */
     bool chains;        /* The owner calls shell_next. Otherwise ;, && and || are rejected. */
-    bool waits;         /* The owner lets waits_ns elapse. Otherwise sleep is rejected. */
-    /* Callback for `history`, or NULL. Returns the next typed line from *place and advances
-     * *place, or returns NULL at the end. */
+    bool waits;         /* The owner lets delay_ns elapse. Otherwise sleep is rejected. */
+    /* Callback for `history`, or NULL. Returns the next typed line from *cursor and advances
+     * *cursor, or returns NULL at the end. */
     const char *(*typed)(const void *owner, uint32_t *place);
     const void *owner;
 
     /* The result of reading the last line. */
     enum shell_end end;
     char line[COMMAND_BYTES];
-    char said[2048]; /* With SHELL_RUNS, a remark to print before the output, or "". */
+    char said[2048]; /* With SHELL_EXECUTE, a remark to print before the output, or "". */
     uint64_t waits_ns;
     /* The host of an `ssh HOST`, which shell_enter logs in to once it has responded. */
     char login[NAME_BYTES];

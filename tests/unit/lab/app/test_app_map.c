@@ -86,7 +86,7 @@ static void expect(const char *words, bool shown)
         fail_msg("%s: %s\n%s", shown ? "missing" : "unexpected", words, screen);
 }
 
-/* The index of the first cell of the component's box. */
+/* Returns the index of the first cell of the component's box, or -1. */
 static int cell_of(const char *name)
 {
     for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)

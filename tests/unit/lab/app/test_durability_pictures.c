@@ -1,4 +1,7 @@
-/* The pictures of where a write is when a fault happens: MySQL's commits, and Redis's files. */
+/*
+ * Tests the pictures that show where a write is when a fault happens, for MySQL's commits and
+ * Redis's files.
+ */
 #include "tests/unit/fixtures/explore_picture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
@@ -10,7 +13,7 @@ static const char shop[] =
     "set db rpl_semi_sync_source_enabled=on rpl_semi_sync_source_timeout=3000\n"                   \
     "add mysql copy on db-2 replicaof=db\n"
 
-/* In a narrow picture, each place is a row, and the mark is on the row below its place. */
+/* In a narrow picture, each storage layer is a row, and the mark is on the row below its layer. */
 static void expect_commit_mark_below(const char *place)
 {
     draw_picture(38, 6);

@@ -1,4 +1,4 @@
-/* Explore's waterfall and ladder, against the packets and the latencies of their runs. */
+/* Tests Explore's waterfall and ladder against the packets and the latencies of their runs. */
 #include "tests/unit/fixtures/explore_picture.h"
 
 static const char keep_alive[] =

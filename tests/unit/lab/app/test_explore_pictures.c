@@ -1,4 +1,6 @@
-/* Explore's pictures of Redis, of a server's memory and of tiers, against the runs that they show.
+/*
+ * Tests Explore's pictures of Redis, of a server's memory and of tiers against the runs that they
+ * show.
  */
 #include "tests/unit/fixtures/explore_picture.h"
 

@@ -1,4 +1,4 @@
-/* The pictures of replicas, Sentinels and shards, against the runs that they show. */
+/* Tests the pictures of replicas, Sentinels and shards against the runs that they show. */
 #include "tests/unit/fixtures/explore_picture.h"
 
 static const char replication[] =

@@ -1,4 +1,7 @@
-/* Letters as keys: j and k work as arrows, only L changes the language, and no letter guesses. */
+/*
+ * Tests letter keys: j and k work as arrows, only L changes the language, and no letter submits a
+ * guess.
+ */
 #include "tests/unit/fixtures/page_fixture.h"
 
 static void j_and_k_are_down_and_up(void **state)

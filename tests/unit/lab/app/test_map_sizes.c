@@ -1,5 +1,7 @@
-/* Random systems with faults, drawn at random sizes.  Nothing is cut, the selection is visible, and
- * the caption fits. */
+/*
+ * Draws random systems with faults at random sizes, and checks that nothing is truncated, the
+ * selection is visible, and the caption fits.
+ */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/lab_fixture.h"
 

@@ -1,5 +1,7 @@
-/* Explore's pictures of shards, retries, pools, feeds, IDs and locks, against the runs that they
- * show. Some runs last minutes, so their traffic is light. */
+/*
+ * Tests Explore's pictures of shards, retries, pools, feeds, IDs and locks against the runs that
+ * they show. Some runs last minutes, so their traffic is light.
+ */
 #include "tests/unit/fixtures/explore_picture.h"
 
 static const char hosts[] =

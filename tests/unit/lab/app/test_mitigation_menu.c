@@ -1,4 +1,4 @@
-/* The Mitigations tab, what the picture and `m` show of a mitigation, and the fault menu. */
+/* Tests the Mitigations tab, what the picture and `m` show of a mitigation, and the fault menu. */
 #include "tests/unit/fixtures/menu_fixture.h"
 
 #include "lab/app/snapshot/snapshot.h"

@@ -197,7 +197,7 @@ static void a_request_that_meets_the_close_shows_both_packets(void **state)
 
 /* --- Red is reserved for failures ------------------------------------------------------------- */
 
-/* The style of a component's border. */
+/* Returns the style of a component's border. */
 static enum style style_of(struct lab *lab, const char *name)
 {
     const struct canvas *canvas = &lab->canvas;

@@ -1,4 +1,4 @@
-/* `view: ids` and the inserts that it draws. */
+/* Tests `view: ids` and the inserts that it draws. */
 #include "tests/unit/fixtures/status_fixture.h"
 
 #include "lab/app/pictures/picture.h"

@@ -1,4 +1,4 @@
-/* The default picture at every size, read from the grid. */
+/* Tests the default picture at every size by reading the grid. */
 #include "tests/unit/fixtures/status_fixture.h"
 
 #include "lab/app/pictures/map.h"

@@ -1,4 +1,4 @@
-/* The pictures of workers, alerts and round trips, against the runs that they show. */
+/* Tests the pictures of workers, alerts and round trips against the runs that they show. */
 #include "tests/unit/fixtures/explore_picture.h"
 
 static const char backlog[] =

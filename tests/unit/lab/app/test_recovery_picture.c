@@ -1,4 +1,4 @@
-/* Explore's picture of Redis's memory through a restart and an AOF rewrite. */
+/* Tests Explore's picture of Redis's memory through a restart and an AOF rewrite. */
 #include "tests/unit/fixtures/explore_picture.h"
 
 static const char two_writers[] =

@@ -1,4 +1,4 @@
-/* The pictures of lessons 1 to 6 before, during and after each fault, at several sizes. */
+/* Tests the pictures of lessons 1 to 6 before, during and after each fault, at several sizes. */
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 

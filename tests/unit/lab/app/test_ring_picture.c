@@ -1,4 +1,4 @@
-/* The picture `ring` and its snapshot, compared with where the balancer really sends requests. */
+/* Tests the picture `ring` and its snapshot against where the balancer really sends requests. */
 #include "tests/unit/fixtures/status_fixture.h"
 
 #include <stdlib.h>
@@ -56,7 +56,7 @@ static void draw(int columns, int rows)
     canvas_release(&canvas);
 }
 
-/* It ends with the English picture of a 120x40 screen. */
+/* Ends with the English picture of a 120x40 screen. */
 static void draw_every_size(void)
 {
     for (int language = 0; language < LANGUAGES; language++) {

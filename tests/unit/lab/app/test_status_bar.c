@@ -1,4 +1,4 @@
-/* The status bar at every size, read from the grid. */
+/* Tests the status bar at every size by reading the grid. */
 #include "tests/unit/fixtures/status_fixture.h"
 
 #include "lab/app/view/page.h"

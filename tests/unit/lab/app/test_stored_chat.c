@@ -1,4 +1,7 @@
-/* A chat with stored messages: the picture `phones`, the status bar, the inspector and the menu. */
+/*
+ * Tests a chat with stored messages: the picture `phones`, the status bar, the inspector and the
+ * menu.
+ */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/inspector_fixture.h"
 #include "tests/unit/fixtures/menu_fixture.h"

@@ -1,4 +1,6 @@
-/* Every caller against every target: it works, or a message says what to do instead. */
+/*
+ * Tests every caller against every target: the pairing works, or a message says what to do instead.
+ */
 #include <stdbool.h>
 
 #include "tests/unit/fixtures/command_line.h"

@@ -1,4 +1,4 @@
-/* Commands and --plain input that were written for the lessons of earlier versions. */
+/* Tests commands and --plain input that were written for the lessons of earlier versions. */
 #include "tests/unit/fixtures/command_line.h"
 
 #define NOTICE "so its earlier world runs"

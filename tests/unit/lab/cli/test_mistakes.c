@@ -1,4 +1,7 @@
-/* Errors for habits from Java and SQL, warnings about routes, `&&`, and forward references. */
+/*
+ * Tests the error messages for Java and SQL syntax in a route, the warnings about routes, `&&` and
+ * forward references.
+ */
 #include "tests/unit/fixtures/command_line.h"
 
 #define SYSTEM                                                                                     \
@@ -9,7 +12,8 @@
 #define TRAFFIC      "add client fans on m to=web route=book rate=10/s count=3\n"
 #define ROWS(table)  (sizeof(table) / sizeof *(table))
 
-/* Runs SYSTEM and `marked` without its ^, and stores the position of that mark in `place`. */
+/* Runs SYSTEM followed by `marked` without its ^, and stores the position of that mark in
+ * `position`. */
 static int run_marked(const char *arguments, const char *marked, char place[32])
 {
     char path[64];

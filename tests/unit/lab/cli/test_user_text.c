@@ -1,4 +1,7 @@
-/* File names, CSV cells, links and mistyped options from a user stay text, and reveal nothing. */
+/*
+ * Tests that file names, CSV cells, symbolic links and mistyped options from a user are treated as
+ * plain text and leak nothing.
+ */
 #include "tests/unit/fixtures/import_fixture.h"
 
 #define WORLD "machine a\nadd store s on a\nadd client c on a to=s rate=5/s\nrun 1s\n"
@@ -23,7 +26,7 @@ static void a_file_name_sends_no_escape_sequence(void **unused)
     write_file("e\033[31m.lab", "wrong\n");
     write_file("g\033[31m.lab", "expect 1\n" WORLD);
     write_file("h\033[31m.lab", WORLD "expect c.acked < 0\n");
-    /* A search up to the store's real limit would take minutes with the sanitizers. */
+    /* A search up to the real limit of Redis would take minutes with the sanitizers. */
     sh("for c in run check spof sweep rules import merge review; "
        "do "
        "for f in [eg]*31m.lab; do $O $c \"$f\" </dev/null; $O $c \"$f.x\"; done; done; for f in "

@@ -1,4 +1,7 @@
-/* Warnings about settings, metrics without a value, and messages about misspelled settings. */
+/*
+ * Tests the warnings about settings, metrics without a value, and the messages about misspelled
+ * settings.
+ */
 #include "tests/unit/fixtures/command_line.h"
 
 #include "sim/engine/text.h"

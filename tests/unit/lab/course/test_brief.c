@@ -97,7 +97,7 @@ static void a_failed_requirement_reports_its_time_and_component(void **state)
     assert_true(run_trials(WORLD, 1));
     assert_false(result.passed);
     assert_int_equal(result.cost, 10000);
-    /* measured before the following mark */
+    /* The value is measured before the `mark` that follows it. */
     assert_in_range(result.needs[0].found.number, 150, 250);
     assert_in_range(result.needs[1].found.number, 300, 500);
     assert_int_equal(result.needs[3].found.number, 20);

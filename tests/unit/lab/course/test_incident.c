@@ -180,7 +180,8 @@ static void each_response_is_evaluated_from_the_same_instant(void **state)
     assert_true(wait->met && wait->done && wait->losses.of[INCIDENT_LOST] == 0);
     assert_false(kill->met);
     assert_true(wait->losses.unmet == 0 && kill->losses.unmet == 2); /* It restarted empty. */
-    assert_true(kill->losses.of[INCIDENT_LOST] > 200);               /* 100/s for three seconds */
+    /* The client writes 100/s for three seconds. */
+    assert_true(kill->losses.of[INCIDENT_LOST] > 200);
     incident_trial_close(trial);
     session_close(session);
     incident_close(incident);
@@ -235,7 +236,7 @@ static void a_trial_continues_after_a_command_without_effect(void **state)
     incident_trial_close(trial);
     trial = incident_trial_open(incident, session, 0, LANGUAGE_EN, &error);
     incident_trial_advance(trial, 10);
-    incident_trial_close(trial); /* in the middle of the trial */
+    incident_trial_close(trial); /* A trial can be closed before it has finished. */
     session_close(session);
     incident_close(incident);
 }

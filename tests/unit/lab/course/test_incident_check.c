@@ -35,7 +35,7 @@ static void the_skeleton_passes(void **state)
         fail_msg("%s", said);
 }
 
-/* Mistakes that need no run are found without one. */
+/* These mistakes are found without running the simulation. */
 static void mistakes_in_the_files_are_reported(void **state)
 {
     (void)state;

@@ -1,4 +1,7 @@
-/* The optional lines of lesson files: what is read from them, and what `outage check` says. */
+/*
+ * Tests the optional lines of lesson files: how they are parsed, and what `outage check` reports
+ * about them.
+ */
 #include "tests/unit/fixtures/lesson_copy.h"
 
 static struct copy copy;

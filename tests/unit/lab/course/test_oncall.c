@@ -38,7 +38,8 @@ static void write_three_lines(struct oncall *oncall)
     struct oncall_moment moments[64];
     while (oncall_retro_asked(oncall) < ONCALL_QUESTIONS) {
         assert_true(oncall_moments(oncall, moments, 64) > 3);
-        assert_string_equal(moments[0].words, ""); /* the fault */
+        /* The first entry is the fault, which is still hidden. */
+        assert_string_equal(moments[0].words, "");
         oncall_retro_work(oncall, 1);
         for (uint32_t i = 0, count = oncall_ways(oncall, ways, 16); i < count; i++)
             assert_true(ways[i].yours || !ways[i].words[0]);
@@ -109,7 +110,8 @@ static void a_correct_response_resolves_the_alert_and_is_ranked(void **state)
     assert_false(ways[count - 1].met);
     assert_true(own->losses.of[INCIDENT_FAILED] < ways[count - 1].losses.of[INCIDENT_FAILED]);
     oncall_result(oncall, &result);
-    assert_int_equal(result.repaired_ns, 3 * SECOND_NS); /* one inspection */
+    /* One inspection came before the repair. */
+    assert_int_equal(result.repaired_ns, 3 * SECOND_NS);
     assert_true(result.looking.of[INCIDENT_FAILED] > 0);
     assert_true(result.recovered_ns != TIME_NEVER);
     assert_call_is_saved(oncall);
@@ -186,7 +188,8 @@ static void slow_commands_complete_later(void **state)
     night_type(oncall, "");
     assert_says(night_type(oncall, "print api-3.requests"), "api-3");
     night_type(oncall, "restart redis-1");
-    assert_says(night_type(oncall, ""), "In progress"); /* as the world file specifies */
+    /* The world file gives this command a delay. */
+    assert_says(night_type(oncall, ""), "In progress");
     assert_says(night_type(oncall, "wait 5min"), "Completed: restart redis-1");
     assert_says(night_type(oncall, "wait 5min"), "Completed: add server api-3 on host-9");
     assert_int_equal(seconds(oncall), ordered + 180);

@@ -6,8 +6,8 @@
 
 #include "lab/session/language/commands.h"
 
-/* Text from the world's file, its schedule, the fault's events and metrics that only the ledger
- * has. */
+/* Spoilers: text from the world file, its schedule and the fault's events, and metrics that only
+ * the ledger has. */
 static const char *const secrets[] = {"plug",      "mark fault", "stop api-1",  "variant",
                                       "at_risk",   "acked_lost", "unreachable", "Another list",
                                       "world.lab", "SIGTERM to", NULL};

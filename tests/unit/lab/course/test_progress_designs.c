@@ -61,7 +61,7 @@ static void designs_and_results_of_two_computers_are_merged(void **state)
     struct progress *one = open_good(&here), *other = open_good(&there);
     struct saved_result result = {"played", "01-plug", NOW, "gone", 370, "가"}, results[2];
     save_design(one, "two\n", true, 20000, NOW);
-    save_design(other, "draft\n", false, 20000, NOW); /* at the same instant */
+    save_design(other, "draft\n", false, 20000, NOW); /* This draft is saved at the same instant. */
     save_design(other, "four\n", true, 40000, NOW + 1);
     assert_true(progress_result(one, &result, NOW));
     result.number = 39;

@@ -1,4 +1,7 @@
-/* A first experiment gives the right table, or says why it cannot. */
+/*
+ * Tests that a user's experiment file gives the right table, or an error or warning that explains
+ * the mistake.
+ */
 #include "tests/unit/fixtures/command_line.h"
 
 /* The lines that follow this system start at line 6. */

@@ -1,4 +1,6 @@
-/* `outage explore` and `outage check` from a shell: tables, JSON, --plain and mistakes in a file.
+/*
+ * Tests `outage explore` and `outage check` from a shell: tables, JSON, --plain and mistakes in a
+ * file.
  */
 #include "tests/unit/fixtures/command_line.h"
 

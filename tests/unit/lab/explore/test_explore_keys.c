@@ -1,5 +1,7 @@
-/* What Explore does for each key, click and tap, by the rules of docs/using.md and
- * docs/reference/screen.md. */
+/*
+ * Tests how Explore handles keys, clicks and taps, following docs/using.md and
+ * docs/reference/screen.md.
+ */
 #include <sys/resource.h>
 
 #include "tests/unit/fixtures/explore_fixture.h"
@@ -293,7 +295,7 @@ static void the_sandbox_opens_the_same_run_and_leads_back(void **state)
     close_lab(lab);
 }
 
-/* --- Left running ----------------------------------------------------------------------------- */
+/* --- Long runs -------------------------------------------------------------------------------- */
 
 static long measure_peak_after_runs(struct lab *lab, int runs)
 {

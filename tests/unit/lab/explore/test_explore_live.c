@@ -1,4 +1,7 @@
-/* The clock, the charts, the captions, roles and repairs of Explore, in a user's own experiment. */
+/*
+ * Tests the clock, charts, captions, roles and repairs of Explore, mostly in user-written
+ * experiments.
+ */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/shell.h"
 
@@ -50,7 +53,7 @@ static void move_clock_to(struct lab *lab, uint64_t time_ms)
     assert_int_equal(get_player(lab)->shown_ns, time_ms * MS_NS);
 }
 
-/* --- The pace --------------------------------------------------------------------------------- */
+/* --- Playback speed --------------------------------------------------------------------------- */
 
 static void each_phase_lasts_a_second_and_the_result_comes_within_ten(void **state)
 {

@@ -1,4 +1,4 @@
-/* The picture of a cache follows the settings of its experiment. */
+/* Tests that the picture of a cache reflects the settings of its experiment. */
 #include "tests/unit/fixtures/explore_fixture.h"
 
 /* `change` and `fault` may be NULL. */

@@ -1,7 +1,6 @@
 /*
- * Under random keys, moves of the clock, resizes and amounts of work, every row equals a plain
- * `outage run` to the moment on the screen.
- *
+ * Tests that after random keys, seeks, resizes and amounts of work, every row equals a plain
+ * `outage run` up to the time on the screen.
  * The test writes each script itself, so it shares nothing with the code that runs a row.
  * Usage: test_explore_random [SEEDS [FIRST_SEED]]
  */
@@ -64,7 +63,8 @@ static void append_expect(struct text *script, const struct explore_row *row, in
         assert_int_equal(probe, P99); /* A fault at the very start comes before any response. */
 }
 
-/* Returns the faults that cannot happen, because their target is missing or down. */
+/* Appends the faults and returns a bit set of those that are skipped because their target is
+ * missing or down. */
 static uint32_t append_faults(struct text *script, const struct explore_row *row)
 {
     const struct experiment_plan *plan = &row->plan;
@@ -167,13 +167,15 @@ static void assert_screen_matches_plain_runs(struct lab *lab)
         const struct explore_row *row = explore_find_table_row_for_value(explore, values[i]);
         if (!row || row->state != EXPLORE_ROW_DONE)
             continue;
-        /* The expected run comes from the position, and not from what the row says about itself. */
+        /* The expected run is derived from Explore's position, not from the row's own plan and
+         * time. */
         struct explore_row expected = *row;
         expected.plan = position->plan;
         expected.plan.values[position->tab] = (uint8_t)values[i];
         expected.now_ns = explore->player.shown_ns;
         plan_drop_faults_after(&expected.plan, expected.now_ns);
-        /* A key's fault has the time of the frame before it, until the next frame is shown. */
+        /* Until the next frame is shown, a fault from a key press has the time of the previous
+         * frame. */
         while (explore->player.is_frame_due && expected.plan.fault_count > row->plan.fault_count &&
                plan_get_last_fault_ns(&expected.plan) == expected.now_ns)
             expected.plan.fault_count--;

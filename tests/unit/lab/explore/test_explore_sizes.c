@@ -1,4 +1,7 @@
-/* The built-in experiments in both languages: nothing is cut, and no screen has too many words. */
+/*
+ * Tests that the built-in experiments fit every screen size in both languages, and that no screen
+ * has too many words.
+ */
 #include <ctype.h>
 
 #include "tests/unit/fixtures/dice.h"
@@ -36,7 +39,8 @@ static void assert_or_print_screen(struct lab *lab, bool holds, const char *what
         fail_msg("%s", what);
 }
 
-/* An ellipsis hides a cut from the canvas, and a caption that lacks room simply ends. */
+/* The canvas does not detect text that is shortened with an ellipsis, or a caption that ends
+ * early for lack of space. */
 static void assert_texts_are_whole(struct lab *lab)
 {
     struct explore_caption caption;

@@ -1,4 +1,4 @@
-/* The tables of the steppers in lessons 19 to 21, including the rows that no tour reaches. */
+/* Tests the stepper tables of lessons 19 to 21, including the rows that no tour reaches. */
 #include "tests/unit/fixtures/race_fixture.h"
 
 struct expected_row {

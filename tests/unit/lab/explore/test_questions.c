@@ -1,4 +1,7 @@
-/* Several questions in one experiment, typed numbers, and the sentences that follow the cells. */
+/*
+ * Tests several trade-off questions in one experiment, numeric input, and recommendations that
+ * depend on the table's cells.
+ */
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/page_bridge.h"
 #include "tests/unit/fixtures/explore_fixture.h"

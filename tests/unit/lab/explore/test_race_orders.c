@@ -1,4 +1,7 @@
-/* What the lines of two requests do in a given order, and what the search over all orders finds. */
+/*
+ * Tests the result of running the lines of two requests in a given execution order, and the search
+ * over all orders.
+ */
 #include "tests/unit/fixtures/race_fixture.h"
 
 #define READ_THEN_WRITE "\"begin; n = select t 1; update t 1 = n - 1; commit\"\n"

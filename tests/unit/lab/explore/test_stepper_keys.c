@@ -1,4 +1,4 @@
-/* What the stepper does for each key, click and tap, by the rules of docs/reference/races.md. */
+/* Tests how the stepper handles keys, clicks and taps, following docs/reference/races.md. */
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "tests/unit/fixtures/race_fixture.h"
 

@@ -1,7 +1,9 @@
-/* For random pairs of routes, the search and the keys agree: each order that the search reports can
- * be played by hand with that result, and each order that is played by hand is among them.
- *
- * usage: test_stepper_random [COUNT [FIRST_SEED]] */
+/*
+ * Tests on random pairs of routes that the search agrees with the keys. Each execution order that
+ * the search reports can be played with the keys and gives the same result, and the search finds
+ * each order that is played with the keys.
+ * Usage: test_stepper_random [COUNT [FIRST_SEED]]
+ */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/race_fixture.h"
 

@@ -1,4 +1,7 @@
-/* What the stepper's screen shows of a line's result, of the other moves and of a row's orders. */
+/*
+ * Tests how the stepper's screen shows a line's result, the buttons for other moves and a row's
+ * execution orders.
+ */
 #include "lab/app/explore/stepper/listing.h"
 #include "tests/unit/fixtures/race_fixture.h"
 

@@ -1,4 +1,7 @@
-/* The trade-off table and the scenes: their lines, their keys and their screens. */
+/*
+ * Tests the trade-off table and the scenes: their lines in an experiment file, their keys and their
+ * screens.
+ */
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/course/experiment/check.h"
 #include "lab/course/lesson/reading.h"
@@ -26,7 +29,8 @@ static void press_and_wait(struct lab *lab, enum key_code code)
     page_wait(lab, 5 * SECOND_NS);
 }
 
-/* Returns the number of the line on which the words were replaced. */
+/* Appends threads.lab to `out`, with the first `original` replaced. Returns the number of the
+ * changed line. */
 static int edit_threads_file(struct text *to, const char *words, const char *replacement)
 {
     char *source = reading_file(THREADS_FILE, NULL, &(struct error){0});

@@ -1,4 +1,7 @@
-/* The import follows the version of Spring Boot, and the options of Lettuce and Redisson. */
+/*
+ * Tests that the import takes the Spring Boot version and the options of Lettuce and Redisson into
+ * account.
+ */
 #include "tests/unit/fixtures/example_fixture.h"
 
 #define BOOT(version) "plugins { id 'org.springframework.boot' version '" version "' }\n"

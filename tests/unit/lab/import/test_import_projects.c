@@ -1,4 +1,7 @@
-/* Projects become worlds with the values that Compose, Spring Boot and Kubernetes would use. */
+/*
+ * Tests that an imported project gets the values that Compose, Spring Boot and Kubernetes would
+ * use.
+ */
 #include "tests/unit/fixtures/example_fixture.h"
 
 #define APP     "services:\n  app:\n    build: .\n    ports: ['80:8080']\n"

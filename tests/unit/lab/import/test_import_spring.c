@@ -1,4 +1,6 @@
-/* A Spring app gets the defaults and properties of its clients and listeners. */
+/*
+ * Tests that an imported Spring app gets the defaults and properties of its clients and listeners.
+ */
 #include "tests/unit/fixtures/example_fixture.h"
 
 static struct example examples[] = {

@@ -74,7 +74,7 @@ static void a_world_without_alerts_has_no_rules(void **unused)
 
 /* --- Samples ---------------------------------------------------------------------------------- */
 
-/* Writes a run's samples to $d/run.om, and then runs the shell command `then` in that folder. */
+/* Writes a run's samples to $d/run.om, and then runs the shell command `command` in that folder. */
 static int samples(const char *script, const char *then)
 {
     static const char world[] = "machine redis-1\\nadd store cache on redis-1\\n"

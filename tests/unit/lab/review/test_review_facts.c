@@ -1,4 +1,6 @@
-/* How single facts change a review.  Each test adds them after the import and before the search. */
+/*
+ * Tests how individual facts change a review. Each test adds its facts before it runs the review.
+ */
 #include "lab/import/common/kinds.h"
 #include "lab/review/report.h"
 #include "tests/unit/fixtures/import_fixture.h"

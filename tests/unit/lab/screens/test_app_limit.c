@@ -387,7 +387,7 @@ static void only_connection_limits_are_lifted_and_none_is_lowered(void **state)
     assert_false(raise_connection_limits(&changes));
 }
 
-/* One slice for every quarter of a second is a very slow machine. */
+/* One slice of work every quarter of a second simulates a very slow machine. */
 static void a_slow_search_shows_its_bounds_and_every_activity(void **state)
 {
     (void)state;

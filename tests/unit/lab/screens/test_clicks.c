@@ -1,4 +1,4 @@
-/* Clicks on overlays and key labels, and a meeting as a browser or a phone shows it. */
+/* Tests clicks on overlays and key labels, and a meeting as a browser or a phone shows it. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"

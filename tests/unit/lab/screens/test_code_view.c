@@ -1,4 +1,4 @@
-/* The code view, WRONG in the status bar, and editing a route by keys. */
+/* Tests the code view, WRONG in the status bar, and editing a route with the keyboard. */
 #include "lab/app/pictures/picture.h"
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/inspector_fixture.h"
@@ -38,7 +38,7 @@ static void keys_alone_fix_the_coupons(void **state)
     type(lab, "e");
     press_times(lab, KEY_CODE_DOWN, 6);
     press(lab, KEY_CODE_ENTER);
-    press_times(lab, KEY_CODE_UP, 9); /* It cannot pass its own `lock`. */
+    press_times(lab, KEY_CODE_UP, 9); /* The `unlock` line cannot move above its own `lock`. */
     assert_shows(lab, "edit issue move unlock before select");
     press_times(lab, KEY_CODE_DOWN, 5);
     assert_shows(lab, "edit issue move unlock after commit");

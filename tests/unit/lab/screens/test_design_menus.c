@@ -1,6 +1,6 @@
 /*
- * A brief accepts whatever its menus offer, and the menus can build each of its passing designs.
- * No trial runs here, because `outage check` verifies those designs.
+ * Tests that a brief accepts everything that its menus offer, and that the menus can build each of
+ * its passing designs. No trial runs here, because `outage check` verifies those designs.
  */
 #include "tests/unit/fixtures/design_screen_fixture.h"
 

@@ -1,4 +1,7 @@
-/* Screens read scripts as commands, so doubling the blanks of a shipped script changes nothing. */
+/*
+ * Tests that doubling the spaces in a shipped script changes no screen, because screens parse
+ * scripts as commands.
+ */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 
@@ -10,7 +13,7 @@
 
 enum { SCREENS_BYTES = 1 << 18 };
 
-/* Doubles the blanks, except in quotes, comments and route blocks. The caller frees it. */
+/* Doubles the spaces, except in quotes, comments and route blocks. The caller frees the result. */
 static char *with_doubled_blanks(const char *script)
 {
     size_t bytes = 3 * strlen(script) + 2;

@@ -1,4 +1,7 @@
-/* The proxy's screen: its keys inject faults, and it shows how long each connection waits. */
+/*
+ * Tests that the fault proxy's screen injects faults on key presses and shows how long each
+ * connection has waited.
+ */
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "tests/unit/fixtures/fault_proxy_fixture.h"
 

@@ -1,4 +1,7 @@
-/* Home: lessons by topic, their progress, and the card in which the selected one runs. */
+/*
+ * Tests the home screen: the lessons by topic, their progress, and the card that previews the
+ * selected lesson.
+ */
 #include "tests/unit/fixtures/page_fixture.h"
 #include "tests/unit/fixtures/lesson_folder.h"
 
@@ -34,7 +37,7 @@ static void the_card_runs_the_selected_lesson_with_its_guess_open(void **state)
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     assert_shows(lab, "Enter  Cut the power");
-    assert_null(previewed(lab)); /* The first frame does not wait for it. */
+    assert_null(previewed(lab)); /* The first frame does not wait for the preview. */
     page_wait(lab, 3 * SECOND_NS);
     type(lab, " ");
     assert_false(update_wants_frames(&lab->model));

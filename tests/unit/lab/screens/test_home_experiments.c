@@ -1,4 +1,7 @@
-/* Home leads with Explore: the first start's card, and the experiments above the lessons. */
+/*
+ * Tests the experiments on the home screen: the card shown on the first start, and their rows above
+ * the lessons.
+ */
 #include "tests/unit/fixtures/phone_fixture.h"
 
 #include "lab/app/explore/explore.h"

@@ -1,4 +1,7 @@
-/* The inspector: its tabs, the Overview, the write trace, and that every tab fits every size. */
+/*
+ * Tests the inspector: its tabs, the Overview, the write trace, and that every tab fits every
+ * screen size.
+ */
 #include "lab/app/history/ladders.h"
 #include "lab/app/input/mouse.h"
 #include "tests/unit/fixtures/inspector_fixture.h"

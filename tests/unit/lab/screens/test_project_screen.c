@@ -1,4 +1,4 @@
-/* A project's folder opens with its findings, which can be replayed. */
+/* Tests that opening a project's folder lists its findings, and that a finding can be replayed. */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/import_fixture.h"
 

@@ -1,4 +1,6 @@
-/* Questions in a user's own words find their topic and their answer. */
+/*
+ * Tests that a search for a question in the user's own words ranks its topic and its answer first.
+ */
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/page_fixture.h"
 

@@ -1,4 +1,4 @@
-/* The sandbox: its list, its fault keys, its panels, its event log and its sizes. */
+/* Tests the sandbox: its list of worlds, fault keys, panels, event log and screen sizes. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/building/panel.h"

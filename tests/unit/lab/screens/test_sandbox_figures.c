@@ -1,4 +1,7 @@
-/* The sandbox's figures: each fault's result, the metrics' labels, and how much the screen says. */
+/*
+ * Tests the sandbox's numbers: the result of each fault, the labels of metrics, and the amount of
+ * text on the screen.
+ */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include <ctype.h>

@@ -1,4 +1,4 @@
-/* The sandbox's list of worlds: its topics, and how its worlds look when they are opened. */
+/* Tests the sandbox's list of worlds: its topics, and how each world looks when it is opened. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/commands/command.h"

@@ -1,4 +1,4 @@
-/* How the sandbox opens and draws a system: its picture, its boxes and its SPOF marks. */
+/* Tests how the sandbox opens and draws a system: its picture, its boxes and its SPOF marks. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/commands/command.h"
@@ -108,7 +108,7 @@ static void an_experiment_keeps_its_picture_until_a_component_is_added(void **st
     close_lab(lab);
 }
 
-/* A picture must do without the question that its lesson gave it. */
+/* In the sandbox, a picture must be drawn without its lesson's question. */
 static void every_lesson_draws_its_picture_in_the_sandbox(void **state)
 {
     (void)state;

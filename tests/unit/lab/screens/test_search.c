@@ -1,4 +1,4 @@
-/* Search: whole words, the usual terms in both languages, and the results screen. */
+/* Tests search: whole-word matching, common terms in both languages, and the results screen. */
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/open/home_experiments.h"
@@ -53,7 +53,8 @@ static bool has_page(const char *name)
     return false;
 }
 
-/* A few answers and experiments may come before it. */
+/* Returns the first lesson among the top five results, because a few answers and experiments may
+ * precede it. */
 static uint32_t find_first_lesson(void)
 {
     for (uint32_t i = 0; i < found.count && i < 5; i++)
@@ -66,7 +67,7 @@ static void usual_terms_find_their_lesson_or_page(void **state)
 {
     (void)state;
     static const struct {
-        uint32_t lesson; /* The first result, or 0 if a page is expected. */
+        uint32_t lesson; /* The first lesson in the results, or 0 if a help page is expected. */
         const char *page, *terms;
     } cases[] = {
         {1, NULL, "durability|Persistence|data loss|내구성|영속화|데이터 유실|정전"},

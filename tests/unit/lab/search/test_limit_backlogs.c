@@ -1,4 +1,7 @@
-/* A load fails if a relay, a replica or a listener falls behind, and the search names the cause. */
+/*
+ * Tests that a load fails if a relay, a replica or a listener falls behind, and that the search
+ * names the cause.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

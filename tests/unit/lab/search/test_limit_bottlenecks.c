@@ -36,7 +36,7 @@ static int search_close(void **unused)
     return 0;
 }
 
-/* Checks a bottleneck. `moved` lists the raised settings, such as "web.maxThreads=6 ...". */
+/* Checks a bottleneck. `raised` lists the raised settings, such as "web.maxThreads=6 ...". */
 static void assert_bottleneck(const struct limit_wall *wall, const char *moved, const char *words)
 {
     char said[512];

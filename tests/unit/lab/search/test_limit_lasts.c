@@ -1,4 +1,7 @@
-/* A reported limit passes with every seed, and either lasts or names the resource that runs out. */
+/*
+ * Tests that a reported limit passes with every seed, and that it is sustainable or names the
+ * resource that runs out.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

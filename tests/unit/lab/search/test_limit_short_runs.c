@@ -1,4 +1,7 @@
-/* Under a high load, short and aimed runs save work, but full runs decide the answer. */
+/*
+ * Tests that short runs and estimates of the limit save work under a high load, but that full runs
+ * decide the result.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

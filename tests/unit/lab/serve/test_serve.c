@@ -36,7 +36,7 @@ static void found_add(struct text *text, const struct resp_parser *split,
     text_add_char(text, '\n');
 }
 
-/* Parses the input with a first chunk of `cut` bytes, followed by chunks of `step` bytes. */
+/* Parses the input as a first chunk of `first_chunk_bytes`, followed by chunks of `chunk_bytes`. */
 static void parse_in_chunks(struct text *text, struct string said, size_t cut, size_t step)
 {
     struct resp_parser split = {0};

@@ -1,4 +1,4 @@
-/* Control characters from a world file are masked wherever they would be printed. */
+/* Tests that control characters from a world file are masked wherever they would be printed. */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #define CONTROLS "\033]0;x\a\r\xc2\x9b"

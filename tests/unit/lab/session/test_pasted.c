@@ -1,4 +1,6 @@
-/* An error names the invisible character, color code or fence that caused it. */
+/*
+ * Tests that an error names the invisible character, color code or Markdown fence that caused it.
+ */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #include "lab/course/lesson/lesson.h"

@@ -297,7 +297,8 @@ static void short_connections_wait_for_slower_responses(void **unused)
     }
     assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET order:last tea"));
-    assert_true(does(session, EXTERNAL_APP_LEAVES, 1)); /* It did not wait for the response. */
+    /* The app disconnects without waiting for the response. */
+    assert_true(does(session, EXTERNAL_APP_LEAVES, 1));
     to(session, SECOND_NS);
     assert_true(holds(session, "shop.acked == 20"));
     line(session, "power-cut redis-1");

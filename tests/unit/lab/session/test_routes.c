@@ -1,4 +1,4 @@
-/* The route language: parsing, refusals, edits, blocks in files, and outcomes as metrics. */
+/* Tests the route language: parsing, errors, edits, blocks in files, and outcomes as metrics. */
 #include "tests/unit/fixtures/session_fixture.h"
 
 #include "lab/world_edit/world_writer.h"
@@ -427,7 +427,8 @@ static void a_saved_world_defines_routes_before_their_users(void **state)
     free(saved);
 }
 
-/* Mutates valid routes word by word.  A result is either refused or survives printing. */
+/* Mutates a valid route word by word. Each result must be refused or survive a round trip
+ * through printing. */
 static void mutated_routes_are_refused_or_print_back(void **state)
 {
     struct session *session = built(SYSTEM "route r \"" COUPONS "\"\n");

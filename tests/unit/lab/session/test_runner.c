@@ -1,4 +1,4 @@
-/* The runner, with runs that only count their steps. */
+/* Tests the runner with fake runs that only count their steps. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

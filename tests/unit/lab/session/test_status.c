@@ -1,4 +1,4 @@
-/* The definitions of the status fields, against worlds whose answers are known. */
+/* Tests the status fields against worlds whose correct values are known. */
 #include "tests/unit/fixtures/status_fixture.h"
 
 static void assert_busiest(const struct sampled *run, const char *owner, enum resource_type type,
@@ -176,7 +176,7 @@ static void capacity_is_the_utilization_of_the_busiest_resource(void **state)
          "Redis", RESOURCE_CPU, 0, 20},
         {"add store red on b; add store blue on c; add client orders on a to=red rate=500/s", "red",
          RESOURCE_CPU, 0, 20},
-        /* The log keeps the disk busy all the time, far below the limit. */
+        /* The AOF keeps the disk busy all the time, even at a load far below the limit. */
         {"add store cache on b appendonly=yes appendfsync=always; add client orders on a to=cache "
          "rate=2000/s connections=50",
          "Redis", RESOURCE_CPU, 0, 20},

@@ -1,4 +1,7 @@
-/* `run until` on a recent percentile stops at the same event as a test after every event does. */
+/*
+ * Tests that `run until` on a recent percentile stops at the same event as checking the condition
+ * after every event.
+ */
 #include "tests/unit/fixtures/session_fixture.h"
 
 static const char slowdown[] =

@@ -1,4 +1,4 @@
-/* The tables of verbs agree with each other, and scripts are read as commands. */
+/* Tests that the tables of verbs agree with each other, and that scripts are parsed as commands. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

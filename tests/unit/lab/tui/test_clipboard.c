@@ -1,4 +1,6 @@
-/* Copying through a program, as the lab does with pbcopy on macOS. */
+/*
+ * Tests copying to the clipboard through an external program, as the lab does with pbcopy on macOS.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,4 +1,4 @@
-/* The palette: its contrast, its fallbacks, and how the theme is detected. */
+/* Tests the palette's contrast, its fallbacks for few colors, and the detection of the theme. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -33,7 +33,7 @@ static double luminance(int color)
            0.0722 * linear(levels[color % 6]);
 }
 
-/* As WCAG defines it. */
+/* Returns the contrast ratio as WCAG defines it. */
 static double contrast(struct pen pen)
 {
     double ratio = (luminance(pen.foreground) + 0.05) / (luminance(pen.background) + 0.05);

@@ -1,4 +1,4 @@
-/* The line reader, with pipes as standard input and as the watched descriptor. */
+/* Tests the line reader, with pipes as standard input and as the watched descriptor. */
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>

@@ -1,4 +1,4 @@
-/* The widgets of lab/tui/ui: what they draw, and that no size makes them cut a number. */
+/* Tests what the widgets of lab/tui/ui draw, and that they never truncate a number at any size. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -189,7 +189,7 @@ static void a_low_chart_ends_its_tallest_bar_at_the_top_gridline(void **state)
     }
 }
 
-/* --- random sizes ----------------------------------------------------------------------------- */
+/* --- Random sizes ----------------------------------------------------------------------------- */
 
 static int random_in(int min, int max)
 {

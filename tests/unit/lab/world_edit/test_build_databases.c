@@ -1,4 +1,4 @@
-/* Databases that are added, wired and removed by keys. */
+/* Tests adding, connecting and removing databases with the editor's keys. */
 #include "tests/unit/fixtures/build_fixture.h"
 
 static void assert_setting(struct session *session, const char *part, const char *key,

@@ -1,4 +1,7 @@
-/* The add menu gives servers and workers Spring's defaults, and Del takes them away again. */
+/*
+ * Tests that the add menu gives servers and workers Spring's defaults, and that Del removes them
+ * again.
+ */
 #include "tests/unit/fixtures/build_fixture.h"
 
 #include "lab/world_edit/mitigation.h"

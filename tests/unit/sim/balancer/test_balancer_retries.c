@@ -11,7 +11,8 @@ struct trial {
     int64_t after_ms;
 };
 
-/* Sends one request, and runs the command `meanwhile` while it waits. */
+/* Sends one request and checks its outcome and latency. Runs `command`, unless it is NULL, while
+ * the request waits. */
 static void one_request(const struct trial *trial, const char *meanwhile)
 {
     char line[200];

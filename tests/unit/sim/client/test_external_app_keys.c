@@ -1,6 +1,6 @@
 /*
- * Tests the reported fate of an external app's keys. A key that the app removed on purpose is not
- * lost, and a deleted key may reappear.
+ * Tests the reported state of an external app's keys after a fault. A key that the app removed on
+ * purpose is not lost, and a deleted key may reappear.
  */
 #include "tests/unit/fixtures/external_app_fixture.h"
 
@@ -9,7 +9,7 @@
 
 #define KEYS 128u
 
-/* Returns the app's keys, each followed by a symbol from `letters`, as in "a+ b? c~". */
+/* Returns the app's keys, each followed by a character from `symbols`, as in "a+ b? c~". */
 static const char *keys_of(struct world *world)
 {
     static const char letters[] = {
@@ -26,7 +26,7 @@ static const char *keys_of(struct world *world)
     text_add(&text, "");
     for (uint32_t i = 0; i < counts.all + counts.back + counts.undelete; i++) {
         if (keys[i].rewritten)
-            continue; /* See losses_of. */
+            continue; /* See format_losses(). */
         text_add(&text, text.used == 0 ? "" : " ");
         store_key_name(&text, world, keys[i].key);
         text_add_char(&text, letters[keys[i].state]);
@@ -40,8 +40,8 @@ static void assert_keys(struct world *world, const char *when, const char *expec
         fail_msg("%s: `%s`, not `%s`", when, keys_of(world), expected);
 }
 
-/* Returns the key's fate in the last fault: + unchanged, x lost, < reverted to an older value,
- * or ! deleted but present again. */
+/* Returns the key's outcome in the last fault: + unchanged, x lost, < reverted to an older
+ * value, or ! deleted but present again. */
 static char fate_of_key(struct world *world, const char *name)
 {
     static struct external_app_key writes[2000];
@@ -402,7 +402,7 @@ static void the_list_is_right_after_any_fault(void **unused)
                 belief.values[name] = 50 + round * 100 + name;
                 snprintf(line, sizeof line, "SET n%u %u", name, belief.values[name]);
                 says(world, 1, line);
-                line[6] = '\0'; /* New writes do not change the reported fate. */
+                line[6] = '\0'; /* New writes do not change the reported outcome. */
                 assert_int_equal(fate_of_key(world, line + 4), fates[name]);
                 const char *told = strstr(losses, line + 4);
                 assert_int_equal(told == NULL ? ' ' : told[3],

@@ -144,7 +144,7 @@ static void the_list_truncates_long_arguments_and_omits_passwords(void **unused)
     plain_close(world);
 }
 
-/* Pipelines of 1 to 9 writes; another client's writes take numbers between them. */
+/* Sends pipelines of 1 to 9 writes, while another client's writes take write numbers in between. */
 static void each_write_of_a_pipeline_keeps_its_key_and_time(void **unused)
 {
     enum { WRITES = 45 };

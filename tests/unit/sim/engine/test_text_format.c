@@ -1,4 +1,4 @@
-/* text_printf agrees with the C library, except that a width counts screen cells. */
+/* Tests that text_printf() agrees with the C library, except that a width counts screen cells. */
 #include <inttypes.h>
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,4 +1,7 @@
-/* The table writer aligns by screen cells, and ends a full text with a whole row and a notice. */
+/*
+ * Tests that the table writer aligns by screen cells, and that a full buffer ends with a complete
+ * row and a notice.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -18,7 +18,9 @@
 #define FAULTS 12
 
 static uint64_t watched;
-static bool safe; /* Two in-sync replicas, and only kills, pauses and partitions. */
+/* If true, the topic needs two in-sync replicas and the faults are only kills, pauses and
+ * network partitions. */
+static bool safe;
 
 static void build(struct world *world, uint64_t seed)
 {

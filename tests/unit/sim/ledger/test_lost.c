@@ -1,4 +1,7 @@
-/* The metric `lost` counts a loss at the fault, for each kind of store and each fault. */
+/*
+ * Tests that the metric `lost` counts a loss at the time of the fault, for each kind of data store
+ * and each fault.
+ */
 #include "tests/unit/fixtures/loss_fixture.h"
 
 #include "sim/ledger/loss_scan.h"
@@ -109,7 +112,8 @@ static void a_removed_store_loses_everything(void **state)
     plain_close(world);
 }
 
-/* The replica has `*replicated` writes, and the function returns how many the master has. */
+/* Opens a world whose replica lags. Stores the replica's write count in `*replicated`, and
+ * returns the master's. */
 static int64_t open_lagging_replica(struct world **world, const char *stores, int64_t *replicated)
 {
     *world = open_loss_world(stores);

@@ -1,9 +1,8 @@
 /*
- * Property: while the only store is down, `lost` equals what `acked_lost` is after its restart.
- * The only exception is a write that `acked_lost` counted already, such as an evicted key, but that
- * an older snapshot brings back.
- *
- * test_lost_random [HISTORIES] runs more histories, and OUTAGE_SHOW=1 prints their commands.
+ * Tests this property on random fault histories: while the only data store is down, `lost` equals
+ * the value that `acked_lost` has after its restart. The only exception is a write that
+ * `acked_lost` has already counted, such as an evicted key, but that an older snapshot restores.
+ * Usage: test_lost_random [HISTORIES] runs more histories, and OUTAGE_SHOW=1 prints their commands.
  */
 #include "tests/unit/fixtures/loss_fixture.h"
 

@@ -28,7 +28,8 @@ struct work_done {
     int64_t acked, cpu_ns;
 };
 
-/* Measures one second of traffic from `users` to `part`, which runs on the machine `host`. */
+/* Measures one second of traffic to a server on the machine `host`. The two commands add the
+ * server and its client. */
 static struct work_done second_of(const char *part, const char *users, unsigned percent)
 {
     struct world *world = plain_open();

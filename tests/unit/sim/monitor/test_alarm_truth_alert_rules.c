@@ -148,7 +148,7 @@ static const struct watch fast = {SHARE("0.0144", "1h", "5m"), 0, 0};
 static const struct watch slow = {SHARE("0.006", "6h", "30m"), 0, 0};
 static const struct watch plain = {"rate(refused[5m]) / rate(sent[5m]) > 0.05", 120, 0};
 
-/* Fills the series with one scrape and one evaluation per minute, which is a quarter of the
+/* The burn rate tests use one scrape and one evaluation per minute, which is a quarter of the
  * measured samples. */
 #define MINUTE      60u
 #define FIRST_ERROR (7u * 3600)

@@ -164,7 +164,7 @@ static void an_error_ratio_without_requests_does_not_fire(void **state)
     assert_int_equal(ask_at("rate(sent[5m]) == 0", 1200000).count, 2);
 }
 
-/* Fills a histogram in which `slow` responses take 30 s and the others take `ns`. */
+/* Fills a histogram in which `slow` responses take 30 s and the others take `latency_ns`. */
 static void answers_fill(const char *metric, uint64_t ns, unsigned all, unsigned slow)
 {
     for (unsigned bucket = 1; bucket <= BUCKETS; bucket++) {

@@ -119,7 +119,7 @@ static void step_client(void)
     }
 }
 
-/* Cuts the power long enough for packets to arrive in the meantime. */
+/* Runs the current world. power_cut() needs it, so that packets arrive while the power is off. */
 static void run(uint64_t for_ns);
 static void power_cut(uint32_t machine)
 {

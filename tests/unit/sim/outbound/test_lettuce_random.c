@@ -1,6 +1,7 @@
 /*
- * Lettuce and Redisson under random faults and changes, with one Redis, Sentinels and a cluster.
- * The world stays consistent, no thread is left waiting, and requests succeed again in the end.
+ * Tests Lettuce and Redisson under random faults and changes, with a single Redis, Sentinels and a
+ * cluster. The world must stay consistent, no thread may be left waiting, and requests must succeed
+ * again in the end.
  */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/plain_world.h"

@@ -59,7 +59,7 @@ static void drop_head_keeps_the_newest(void **unused)
     close_all(world);
 }
 
-/* Publishing is rejected from when the queue exceeds its limit until a fifth is free
+/* Once the queue exceeds its limit, publishing is rejected until a fifth of the limit is free
  * (rabbit_fifo.erl). */
 static void reject_publish_refuses_until_a_fifth_is_free(void **unused)
 {

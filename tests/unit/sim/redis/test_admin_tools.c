@@ -4,7 +4,7 @@
  */
 #include "tests/unit/fixtures/store_fixture.h"
 
-/* Opens `cache` with the replica `copy`, and a client that writes 200 times a second. */
+/* Opens `cache` with the replica `copy`, runs `command`, and waits for the initial sync. */
 static struct world *open_replicated_world(const char *more)
 {
     struct world *world = store_world("save=\"\" repl-diskless-sync-delay=0");

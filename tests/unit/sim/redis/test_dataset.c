@@ -1,4 +1,7 @@
-/* A counted dataset behaves like the same keys would if they were stored. */
+/*
+ * Tests that a dataset whose keys are only counted behaves like the same keys would if they were
+ * stored.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
 #define SEEDS 12

@@ -8,7 +8,7 @@
 
 #define SERVERS 20
 
-/* Opens a chat with SERVERS servers and `speakers` clients. Each client sends to its own room,
+/* Opens a chat with SERVERS servers and `publishers` clients. Each client sends to its own room,
  * whose messages all subscribers receive. */
 static struct world *chat(unsigned speakers, const char *rate)
 {

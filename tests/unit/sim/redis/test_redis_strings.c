@@ -6,7 +6,8 @@
 
 #include "sim/redis/object/decimal.h"
 
-/* A command, and how many bytes it added to the AOF of redis-server 7.0.15. */
+/* A command and a size in bytes that was measured on redis-server 7.0.15. In `aof_growth`, it is
+ * the growth of the AOF. */
 struct logged {
     const char *words;
     int64_t bytes;

@@ -83,8 +83,9 @@ static int by_number(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-/* Asserts that a killed master's replica serves its slots between `min_ms` and `max_ms` after
- * cluster-node-timeout, with the median within `middle_ms`, and that all nodes know it. */
+/* Asserts that a killed master's replica takes over between `min_ms` and `max_ms` after
+ * cluster-node-timeout, with a median of at most `max_median_ms`, and that the other nodes
+ * report the cluster as up. */
 static void assert_failover_time(const char *each, uint64_t timeout_ms)
 {
     const uint64_t min_ms = 500, middle_ms = 3500, max_ms = 4500;

@@ -1,5 +1,7 @@
-/* A later loss, and a read of its size, search no history. Instead of measuring time, these tests
- * plant wrong data where only such a search would look. */
+/*
+ * Tests that neither a later loss nor reading its size searches the write history. Instead of
+ * measuring time, these tests plant wrong data where only such a search would look.
+ */
 #include "tests/unit/fixtures/loss_fixture.h"
 
 #include "sim/redis/journal/journal_state.h"

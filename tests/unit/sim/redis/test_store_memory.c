@@ -49,7 +49,7 @@ static void a_few_expired_keys_are_removed_slowly(void **unused)
     plain_close(world);
 }
 
-/* If most sampled keys have expired, the expiry cycle repeats until they no longer have. */
+/* If most sampled keys have expired, the expiry cycle repeats until few of them have. */
 static void many_expired_keys_are_removed_at_once(void **unused)
 {
     (void)unused;

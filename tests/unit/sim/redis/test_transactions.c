@@ -4,7 +4,8 @@
 #include "tests/unit/fixtures/cluster_fixture.h"
 #include "tests/unit/fixtures/external_app_fixture.h"
 
-/* Abandons a connection that has not noticed the server's crash, and opens a new one. */
+/* Abandons a connection that has not noticed the server's crash, so that the next command opens
+ * a new one. */
 static void connect_again(struct world *world, uint32_t number)
 {
     world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_CLOSES, .number = number});

@@ -1,4 +1,4 @@
-/* Pipelines over a pooled and a Lettuce connection: results, errors, timeouts and faults. */
+/* Tests pipelines over a pooled and a Lettuce connection: results, errors, timeouts and faults. */
 #include "sim/sim.h"
 #include "tests/unit/fixtures/build_fixture.h"
 #include "tests/unit/fixtures/dice.h"

@@ -1,4 +1,4 @@
-/* Reliable chat: stored messages, catch-up requests and resends, one rule at a time. */
+/* Tests reliable chat one rule at a time: stored messages, catch-up requests and resends. */
 #include "tests/unit/fixtures/server_fixture.h"
 
 #include "sim/client/client.h"

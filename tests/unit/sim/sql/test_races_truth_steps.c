@@ -1,7 +1,6 @@
 /*
- * Declared tables, statement by statement: the measured interleavings, and random ones.
- *
- * The sessions belong to a paused store, which ignores its sockets, so the test can use them.
+ * Tests declared tables statement by statement, with measured interleavings and with random ones.
+ * The sessions belong to a paused Redis, which ignores its sockets, so the test can use them.
  */
 #include "tests/unit/fixtures/plain_world.h"
 
@@ -21,7 +20,7 @@ static uint32_t app;
 
 static struct session {
     uint32_t socket;
-    unsigned step; /* The step that waits for its answer, counted from 1. */
+    unsigned step; /* The 1-based index of the step that is waiting for its reply. */
     bool stopped, returns_key;
     char variable;
 } sessions[SESSIONS];
@@ -166,7 +165,7 @@ static bool step_send(struct session *s, const char *step)
     return true;
 }
 
-/* Returns NULL if no answer has arrived. */
+/* Returns NULL if no reply has arrived. */
 static const char *answer_take(const struct session *s)
 {
     static char text[32];

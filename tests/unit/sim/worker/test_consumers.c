@@ -1,4 +1,7 @@
-/* Each RabbitMQ consumer of `concurrency=` has its own prefetch, buffer and turn. */
+/*
+ * Tests that each RabbitMQ consumer of `concurrency=` has its own prefetch, buffer and round-robin
+ * slot.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
 /* The queue's type, and the node that the workers connect to. */

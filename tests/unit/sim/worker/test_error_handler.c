@@ -1,8 +1,7 @@
 /*
- * Workers whose handlers fail, in random worlds with random faults.  In the end, each acknowledged
- * message must be processed, skipped, dead-lettered, or lost with a cause.
- *
- * test_error_handler [COUNT [FIRST]] runs that many seeds, starting with FIRST.
+ * Tests workers whose handlers fail, in random worlds with random faults. In the end, each
+ * acknowledged message must be processed, skipped, dead-lettered, or lost with a cause.
+ * Usage: test_error_handler [COUNT [FIRST]] runs COUNT seeds starting at FIRST.
  */
 #define SEEDS 20
 #include "tests/unit/fixtures/random_faults.h"
@@ -142,7 +141,8 @@ static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **unused)
             if (life.outcome != LEDGER_ACKED || life.state == WRITE_DONE)
                 continue;
             assert_int_equal(life.state, WRITE_GONE);
-            /* The ledger names the end of the last copy, which may be in a broken connection. */
+            /* The ledger records how the last copy was lost, which may be in a broken
+             * connection. */
             if (seed % 3 != 0)
                 assert_true(life.cause == LOST_REJECTED || life.cause == LOST_SOCKET);
             else

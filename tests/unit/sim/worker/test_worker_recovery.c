@@ -1,4 +1,7 @@
-/* A worker resumes after a fault at any instant of connecting, joining, fetching and committing. */
+/*
+ * Tests that a worker resumes after a fault at any instant of connecting, joining, fetching and
+ * committing.
+ */
 #include "tests/unit/fixtures/plain_world.h"
 
 struct fault {

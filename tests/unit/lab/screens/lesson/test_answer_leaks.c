@@ -1,4 +1,6 @@
-/* Nothing shows the answer to the second lesson's numeric question before the guess. */
+/*
+ * Tests that nothing reveals the answer to the second lesson's numeric question before the guess.
+ */
 #include "tests/unit/fixtures/live_fixture.h"
 
 #include <fcntl.h>

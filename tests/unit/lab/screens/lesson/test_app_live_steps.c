@@ -1,4 +1,7 @@
-/* Moves between the steps after Watch by keys, and replays Fix with a lesson's own picture. */
+/*
+ * Tests keyboard navigation between the steps after Watch, and replays in Fix that use a lesson's
+ * own picture.
+ */
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 

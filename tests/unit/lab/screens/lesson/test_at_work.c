@@ -1,4 +1,7 @@
-/* At work: its blocks, its layout at every size, and the Markdown that it saves. */
+/*
+ * Tests the At work step: its code blocks, its layout at every size, and the Markdown that it
+ * saves.
+ */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
@@ -67,7 +70,9 @@ static void comments_and_values_have_their_colors(void **state)
 {
     (void)state;
     static const struct {
-        const char *language, *line, *styles; /* Code, Muted, Strong or plain text. */
+        /* One letter for each character: C is code, M is muted, S is strong, and a dot is plain
+         * text. */
+        const char *language, *line, *styles;
     } rows[] = {{"sql", "SET a = 2; -- b", "CCC.....S..MMMM"},
                 {"properties", "a.b=30 # c", "CCC.SS.MMM"},
                 {"sh", "ss -- x#y | wc", "CC..........CC"},

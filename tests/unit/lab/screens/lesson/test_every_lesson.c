@@ -120,7 +120,7 @@ static void check_result(struct lab *lab, const struct offscreen *guessed)
     assert_lesson_numbers_agree(lab);
     sizes_check(lab, why_check);
     sketch_take(&explained, lab);
-    /* The delays of `view: waits` are the answer, so its Guess has other boxes. */
+    /* In `view: waits` the delays are the answer, so the Guess step draws different boxes. */
     if (current_stage(lab)->picture != &picture_waits && has_moved_box(guessed, &explained))
         fail_msg("%s, act %u: a box has moved since Guess", flow->lesson->id, flow->act + 1);
     offscreen_release(&explained);

@@ -1,4 +1,4 @@
-/* The Fix step, played by keys on the skeleton lesson. */
+/* Tests the Fix step with key presses on the skeleton lesson. */
 #include "tests/unit/fixtures/fix_skeleton.h"
 
 #include "lab/app/commands/command.h"
@@ -103,7 +103,8 @@ static void the_default_moment_is_that_of_watch(void **state)
 static void a_picture_of_packets_shows_those_of_its_row(void **state)
 {
     (void)state;
-    folder_change_both(&skeleton, "real \"CONFIG SET ", "real \""); /* Only packets may say SET. */
+    /* Only the packets may contain the text SET. */
+    folder_change_both(&skeleton, "real \"CONFIG SET ", "real \"");
     remove_lines("worst-moment ");
     folder_change_both(&skeleton, "price disk", "view ladder\nworst-moment 5s\nprice disk");
     struct lab *lab = open_fix(1, 120, 40);
@@ -297,7 +298,8 @@ static void a_latency_without_responses_is_not_zero(void **state)
     struct lab *lab = open_fix(1, 120, 40);
     submit(lab, ":set cache appendonly=yes appendfsync=always");
     assert_row(lab, "▌", "no response");
-    assert_int_equal(look_of_row(lab)->status.values[STATUS_LOST], 0); /* They only failed. */
+    /* The writes failed, so none was lost. */
+    assert_int_equal(look_of_row(lab)->status.values[STATUS_LOST], 0);
     close_lab(lab);
 }
 
@@ -321,7 +323,8 @@ static void of_many_variants_the_picture_shows_one_that_fails(void **state)
                             .text,
                         "2");
     assert_shows(lab, "crash");
-    assert_hides(lab, "Two hosts fail"); /* The sentences after the goal are behind `h`. */
+    /* The sentences after the goal appear only after `h` is pressed. */
+    assert_hides(lab, "Two hosts fail");
     type(lab, "h");
     assert_shows(lab, "Two hosts fail");
     type(lab, "1");

@@ -1,5 +1,7 @@
-/* Runs every Fix option of every built-in lesson, and draws each row at several sizes.  The same
- * table then judges --plain and tests/lesson_fixes/fixes.tsv, so that no change is simulated twice.
+/*
+ * Runs every Fix option of every built-in lesson, and draws each row at several sizes. The same
+ * table is then used to check --plain and tests/lesson_fixes/fixes.tsv, so that no change is
+ * simulated twice.
  */
 #include <ctype.h>
 
@@ -10,7 +12,7 @@
 
 #define WORD_BUDGET 150
 
-/* All faults are listed before the test fails, because most of them are in the lesson files. */
+/* All problems are listed before the test fails, because most of them are in the lesson files. */
 static unsigned faults;
 
 static void report(struct lab *lab, const char *fault, const char *text)
@@ -130,7 +132,8 @@ static void assert_explained(struct lab *lab)
                  commentary);
 }
 
-/* Only a run that ends earlier has its picture from another moment. */
+/* Each row's picture is frozen at the same time as the "No change" row, unless its run ends
+ * earlier. */
 static void assert_frozen_with_no_change(struct lab *lab)
 {
     const struct trial *trial = fix_selected(&lab->model), *unchanged = table_of(lab)->trials;
@@ -153,8 +156,8 @@ static void check_plain_option(struct lab *lab, uint32_t option)
         report(lab, "--plain judges another row than option", GROUPED(option));
 }
 
-/* Each option follows each other one.  Then one is played whole, and its replay must end with the
- * figures of its row. */
+/* Tries every option after every other option. Then plays one option in full, whose replay must
+ * end with the figures of its row. */
 static void check_plain(struct lab *lab)
 {
     const struct fix_table *table = table_of(lab);

@@ -1,4 +1,6 @@
-/* What the Fix step stores, and its form in --plain, which shares the stored changes. */
+/*
+ * Tests what the Fix step saves, and the same step in --plain mode, which shares the saved changes.
+ */
 #include "tests/unit/fixtures/fix_skeleton.h"
 #include "tests/unit/fixtures/play_plain.h"
 #include "tests/unit/fixtures/progress_fixture.h"

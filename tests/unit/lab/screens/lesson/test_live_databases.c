@@ -1,4 +1,6 @@
-/* The pictures of lessons 15 to 17 show the system's numbers, and give nothing away before a guess.
+/*
+ * Tests that the pictures of lessons 15 to 17 show the system's numbers and do not reveal the
+ * answer before a guess.
  */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
@@ -122,7 +124,8 @@ static void a_power_cut_wipes_the_page_cache(void **state)
     assert_counts(lab, " ", 0, " at risk");
     assert_counts(lab, " ", metric(lab, "two:db.at_risk_power"), " at risk");
     const int64_t lost = 865;                          /* The orders since the fsync at 30 s. */
-    for (uint64_t ms = 31000; ms < 36000; ms += 500) { /* It is off, boots and recovers. */
+    /* The host is off, then boots and recovers. */
+    for (uint64_t ms = 31000; ms < 36000; ms += 500) {
         run_to(lab, ms);
         assert_counts(lab, " ", lost, " lost");
         assert_hides(lab, "─ cache ");

@@ -1,10 +1,13 @@
-/* The fan-out picture shows the measured cost of a post and of a read, and a consumer's backlog. */
+/*
+ * Tests that the fan-out picture shows the measured cost of a post and of a read, and a consumer's
+ * backlog.
+ */
 #include "tests/unit/fixtures/explore_picture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 
 enum { NEWS_FEED = 30, CELEBRITY_QUESTION = 1 };
 
-/* No name says what a client or a route is for. */
+/* The names deliberately do not indicate what a client or a route is for. */
 static const char feed_world[] =
     "network latency=0.5ms\nmachine phones\nmachine app-1\nmachine data-1\n"
     "add mysql db on data-1\nadd store redis on data-1 save=\"\"\nadd table t on db rows=30\n"

@@ -1,4 +1,6 @@
-/* The pictures of lessons 7 and 8: before the guess, at the decisive moment and at the result. */
+/*
+ * Tests the pictures of lessons 7 and 8 before the guess, at the decisive moment and at the result.
+ */
 #include "tests/unit/fixtures/network_pictures.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 

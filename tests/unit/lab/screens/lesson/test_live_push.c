@@ -1,4 +1,6 @@
-/* The pictures of polling, push and chat servers show each state of today's lessons 10 and 11. */
+/*
+ * Tests that the pictures of polling, push and chat servers show each state of lessons 10 and 11.
+ */
 #include "tests/unit/fixtures/network_pictures.h"
 
 enum { TAXI = 10, SECOND_SERVER = 11 };

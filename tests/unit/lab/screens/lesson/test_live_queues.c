@@ -1,5 +1,7 @@
-/* The pictures of lessons 13 and 14 show the system's numbers, and give nothing away before a
- * guess. */
+/*
+ * Tests that the pictures of lessons 13 and 14 show the system's numbers and do not reveal the
+ * answer before a guess.
+ */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
@@ -135,7 +137,7 @@ static void four_delays_add_up(void **state)
                                              .hides = "down.state",
                                              .watch = "worst-moment 198.682s\n"};
     struct lab *lab = scenario_open(&scenario);
-    assert_hides(lab, "batching"); /* That the delays follow each other is part of the answer. */
+    assert_hides(lab, "batching"); /* The sequence of the delays is part of the answer. */
     guess(lab, "45");
     run_to(lab, 183000);
     assert_shows(lab, "silent");

@@ -1,4 +1,4 @@
-/* The pictures of lessons 9 to 12 show what the metrics count. */
+/* Tests that the pictures of lessons 9 to 12 agree with the metrics. */
 #include "tests/unit/fixtures/network_pictures.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 

@@ -1,4 +1,7 @@
-/* The picture of lesson 18 shows the system's numbers, and gives nothing away before a guess. */
+/*
+ * Tests that the picture of lesson 18 shows the system's numbers and does not reveal the answer
+ * before a guess.
+ */
 #include "tests/unit/fixtures/live_fixture.h"
 
 enum { STORM = 18 };

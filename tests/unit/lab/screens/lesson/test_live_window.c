@@ -1,4 +1,7 @@
-/* The window picture shows the requests of the run, and gives nothing away before a guess. */
+/*
+ * Tests that the rate limit window picture shows the run's requests and does not reveal the answer
+ * before a guess.
+ */
 #include "tests/unit/fixtures/explore_picture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 

@@ -1,4 +1,7 @@
-/* A meeting starts each topic with its tour, offers Explore after Watch, and notes the tables. */
+/*
+ * Tests that a meeting starts each topic with its tour, offers Explore after Watch, and records the
+ * comparison tables in its notes.
+ */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"

@@ -1,4 +1,4 @@
-/* A meeting starts from the group's questions and ends with their answers. */
+/* Tests that a meeting starts from the group's questions and ends with their answers. */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"

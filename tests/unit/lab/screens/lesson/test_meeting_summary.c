@@ -1,4 +1,7 @@
-/* A meeting's summary: what it shows, saves, copies and replays, also from older records. */
+/*
+ * Tests how a meeting's summary is shown, saved, copied and replayed, including summaries of older
+ * records.
+ */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 

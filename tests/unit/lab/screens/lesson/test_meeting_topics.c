@@ -1,4 +1,7 @@
-/* A meeting on a group's four topics, from the plan to the notes, and what a reload keeps. */
+/*
+ * Tests a meeting on a group's four topics, from the plan to the notes, and the state that survives
+ * a reload.
+ */
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 

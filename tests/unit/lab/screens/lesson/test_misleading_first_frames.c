@@ -1,6 +1,6 @@
 /*
- * Tests against misleading first frames: a hidden number shown as 0, a second case that reveals the
- * answer, and an addition that looks like a fault.
+ * Tests that first frames do not mislead: a hidden number must not appear as 0, a second case must
+ * not reveal the answer, and an added component must not look like a fault.
  */
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/menu_fixture.h"

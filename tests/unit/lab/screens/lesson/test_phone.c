@@ -1,4 +1,7 @@
-/* Home and two lessons by taps alone.  test_nothing_cut checks the targets of all lessons. */
+/*
+ * Tests that Home and two lessons can be used with taps alone. test_nothing_cut checks the tap
+ * targets of all lessons.
+ */
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/phone_fixture.h"
 

@@ -1,9 +1,9 @@
-/* The lessons' pictures with callouts, against a baseline, and before a guess. */
+/* Tests the lessons' pictures with callouts, in comparison with a baseline, and before a guess. */
 #include "tests/unit/fixtures/picture_checks.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
 enum { PLUG = 1, LOG = 3, CONNECTIONS = 9, CACHE = 15 };
-enum { SLOW_DISK = 1 }; /* This is a question of LOG. */
+enum { SLOW_DISK = 1 }; /* The index of a question in AOF_LESSON. */
 
 static const struct cell *drawn(const char *text)
 {

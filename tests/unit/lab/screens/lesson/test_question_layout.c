@@ -1,4 +1,7 @@
-/* Every question is shown whole, with its own facts and hints, on the smallest screens. */
+/*
+ * Tests that every question is shown in full, with its own facts and hints, even on the smallest
+ * screens.
+ */
 #include "tests/unit/fixtures/lesson_film.h"
 #include "tests/unit/fixtures/lesson_folder.h"
 
@@ -40,7 +43,7 @@ static bool shows_prose(struct lab *lab, const char *prose)
     return strstr(screen, wanted) != NULL;
 }
 
-/* A phone's page scrolls, so there the text must be whole at some position. */
+/* A phone's page scrolls, so the text only has to be fully visible at one scroll position. */
 static bool has_prose(struct lab *lab, const char *prose)
 {
     uint32_t scroll = lab->model.scroll;
@@ -95,7 +98,7 @@ static unsigned words_on_screen(struct lab *lab)
     return count;
 }
 
-/* It reports instead of failing, so that one run lists every question that is too long. */
+/* Prints an error instead of failing, so that one run lists every question that is too long. */
 static bool is_within_budget(struct lab *lab)
 {
     film_size(lab, 40, 120, LANGUAGE_EN);

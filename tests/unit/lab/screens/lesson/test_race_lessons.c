@@ -1,4 +1,7 @@
-/* The lessons about races at 80x24: their notation, their deciding lines and their trade-offs. */
+/*
+ * Tests the lessons about race conditions at 80x24: their code notation, the lines that decide the
+ * outcome, and their trade-offs.
+ */
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 

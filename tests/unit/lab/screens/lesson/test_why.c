@@ -1,7 +1,7 @@
 #include "tests/unit/fixtures/scenario_fixture.h"
 #include "tests/unit/fixtures/why_checks.h"
 
-/* The pages of the Why step, and the runs with the user's own values. */
+/* Tests the pages of the Why step, and runs with the user's own values. */
 static void without_callouts_all_cases_show_and_charts_are_detail(void **state)
 {
     (void)state;
